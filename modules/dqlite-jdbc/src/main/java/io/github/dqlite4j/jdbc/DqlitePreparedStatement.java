@@ -110,7 +110,7 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 
 	@Override
 	public boolean execute() throws SQLException {
-		run(this.statement, arguments(), this.keys.renewed());
+		run(this.statement, arguments(), this.keys.renewed().fromReturning());
 		return getResultSet() != null;
 	}
 

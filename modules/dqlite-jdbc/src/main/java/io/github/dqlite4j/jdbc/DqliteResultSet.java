@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
@@ -301,6 +302,12 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	}
 
 	private Object number(Number value, int column) throws SQLException {
+		ResultType known = (this.query != null) ? this.query.values(column - 1) : ResultType.UNKNOWN;
+		if (value instanceof Long && known.type().kind() == SqlType.Kind.INTEGER && !known.declared().isEmpty()) {
+			// this spares an ID the round trip for its declaration
+			boolean narrow = known.type().size() < Long.SIZE && value.longValue() == value.intValue();
+			return narrow ? (Object) value.intValue() : value;
+		}
 		CatalogColumn declared = origins().get(column - 1);
 		return (declared != null) ? declared.convert(value) : value;
 	}
@@ -556,7 +563,6 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	@Override
 	public ResultSetMetaData getMetaData() throws SQLException {
-		this.cursor.labelsRead();
 		ValueType[] types = this.cursor.typesOfFirstRow();
 		return new DqliteResultSetMetaData(labels(), types, this::origins, this::isTimeOfDay);
 	}

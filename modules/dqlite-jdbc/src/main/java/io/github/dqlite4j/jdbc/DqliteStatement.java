@@ -210,17 +210,11 @@ public class DqliteStatement implements Statement, BatchEntries, DqliteWrapper {
 	}
 
 	final DqliteResultSet open(@Nullable Translation query, RowStream rows, long limit) throws SQLException {
-		return open(query, rows, limit, null);
-	}
-
-	private DqliteResultSet open(@Nullable Translation query, RowStream rows, long limit, @Nullable GeneratedKeys keys)
-			throws SQLException {
 		if (rows.isArriving()) {
 			this.streamed = rows;
 		}
 		ResultCursor cursor = this.scrollable ? new ScrollCursor(this, rows, limit)
 				: new ForwardCursor(this, rows, limit);
-		cursor.setKeys(keys);
 		this.openCursors.add(cursor);
 		DqliteResultSet results = new DqliteResultSet(cursor, query);
 		results.setFetchSize(getFetchSize());
@@ -255,7 +249,7 @@ public class DqliteStatement implements Statement, BatchEntries, DqliteWrapper {
 	 * @return whether the first result has rows
 	 */
 	private boolean runText(String sql, GeneratedKeys keys) throws SQLException {
-		run(parse(sql), Call.NO_ARGUMENTS, keys);
+		run(parse(sql), Call.NO_ARGUMENTS, keys.fromReturning());
 		return current().rows() != null;
 	}
 
@@ -446,7 +440,7 @@ public class DqliteStatement implements Statement, BatchEntries, DqliteWrapper {
 	@Override
 	public ResultSet getGeneratedKeys() throws SQLException {
 		requireOpen();
-		return open(this.generatedKeys.types(), this.generatedKeys.rows(), 0, this.generatedKeys);
+		return open(this.generatedKeys.types(), this.generatedKeys.rows(), 0);
 	}
 
 	final void useKeys(GeneratedKeys keys) throws SQLException {

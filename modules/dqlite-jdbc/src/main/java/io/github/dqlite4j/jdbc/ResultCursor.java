@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.dispatch.GeneratedKeys;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
@@ -28,8 +27,6 @@ abstract class ResultCursor {
 	private @Nullable Map<String, Integer> columnByLabel;
 
 	private ValueType @Nullable [] firstTypes;
-
-	private @Nullable GeneratedKeys keys;
 
 	ResultCursor(DqliteStatement statement, List<String> columnNames) {
 		this.statement = statement;
@@ -125,19 +122,6 @@ abstract class ResultCursor {
 		return row;
 	}
 
-	/**
-	 * Note that the rows are generated keys, whose first column has a further label.
-	 */
-	final void setKeys(@Nullable GeneratedKeys keys) {
-		this.keys = keys;
-	}
-
-	final void labelsRead() {
-		if (this.keys != null) {
-			this.keys.labelsRead();
-		}
-	}
-
 	final int findColumn(String label, Supplier<List<String>> labels) throws SQLException {
 		requireOpen();
 		Map<String, Integer> columns = this.columnByLabel;
@@ -151,9 +135,6 @@ abstract class ResultCursor {
 			// expression
 			for (int i = 0; shown != this.columnNames && i < shown.size(); i++) {
 				columns.putIfAbsent(this.columnNames.get(i).toLowerCase(Locale.ROOT), i + 1);
-			}
-			if (this.keys != null) {
-				columns.putIfAbsent(GeneratedKeys.ROWID_LABEL.toLowerCase(Locale.ROOT), 1);
 			}
 			this.columnByLabel = columns;
 		}

@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.syntax.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.ParameterNumbers;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -101,7 +102,7 @@ record SqlText(String sql, List<SqlStatement> statements, Map<String, Integer> i
 		if (token != null && token.type() == SqlToken.Type.QUOTED_NAME && token.text().equals(column)) {
 			return Quoting.identifier(token.name());
 		}
-		return column.equals("*") ? column : Quoting.identifier(column);
+		return column.equals("*") ? column : Quoting.identifier(ColumnLabels.folded(column));
 	}
 
 }

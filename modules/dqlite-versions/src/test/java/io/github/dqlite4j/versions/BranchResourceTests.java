@@ -63,7 +63,7 @@ class BranchResourceTests {
 				insert.executeUpdate();
 				ResultSet keys = insert.getGeneratedKeys();
 				assertThat(keys.next()).isTrue();
-				assertThat(query(branch, "SELECT max(id) FROM t")).containsExactly(keys.getString(1));
+				assertThat(query(branch, "SELECT max(id) FROM t")).containsExactly(keys.getString("id"));
 			}
 			run(plain, "INSERT INTO t (a) VALUES (1)");
 			merge(branch);

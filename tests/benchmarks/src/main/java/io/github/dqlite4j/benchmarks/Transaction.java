@@ -38,8 +38,8 @@ enum Transaction {
 		@Override
 		int execute(Connection connection, int id) throws SQLException {
 			int team = ThreadLocalRandom.current().nextInt(TEAMS);
-			try (PreparedStatement insert = connection.prepareStatement(
-					"INSERT INTO person (email, name, team) VALUES (?, ?, ?)", Statement.RETURN_GENERATED_KEYS)) {
+			try (PreparedStatement insert = connection
+				.prepareStatement("INSERT INTO person (email, name, team) VALUES (?, ?, ?)", new String[] { "id" })) {
 				insert.setString(1, email(id));
 				insert.setString(2, "Person " + id);
 				insert.setInt(3, team);

@@ -54,10 +54,10 @@ class GeneratedKeysTests {
 	}
 
 	@Test
-	void returnsTheRowId() throws SQLException {
+	void returnsAllColumnsOrTheNamedOnes() throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
 			statement.executeUpdate("insert into t (name) values ('a')", Statement.RETURN_GENERATED_KEYS);
-			assertThat(keys(statement)).containsExactly("id=1");
+			assertThat(keys(statement)).containsExactly("id=1 name=a code=c1");
 			statement.executeUpdate("insert or replace into main.t (name) values ('b')", new String[] { "id" });
 			assertThat(keys(statement)).containsExactly("id=2");
 		}
@@ -65,16 +65,16 @@ class GeneratedKeysTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			id bigserial primary key, n int                | id=2            | id=3
-			id bigserial unique, n int                     | id=2            | id=3
-			n bigint primary key, id serial                | id=2            | id=3
-			id bigserial, n int, primary key (n, id)       | id=2            | id=3
-			n bigint primary key                           | n=500           | n=600
-			n text primary key                             | n=500           | n=600
-			k int default 7, n int, primary key (k, n)     | k=7 n=500       | k=7 n=600
-			n int                                          | GENERATED_KEY=1 | GENERATED_KEY=2
+			id bigserial primary key, n int                | id=2 n=500        | id=3 n=600
+			id bigserial unique, n int                     | id=2 n=500        | id=3 n=600
+			n bigint primary key, id serial                | n=500 id=2        | n=600 id=3
+			id bigserial, n int, primary key (n, id)       | id=2 n=500        | id=3 n=600
+			n text primary key                             | n=500             | n=600
+			k int default 7, n int, primary key (k, n)     | k=7 n=500         | k=7 n=600
+			n int, myId int default 1, "yourId" int        | n=500 myid=1 yourId=null | n=600 myid=1 yourId=null
+			n int, g int generated always as (n + 1) stored | n=500 g=501      | n=600 g=601
 			""")
-	void keyIsTheValueOfItsColumn(String columns, String single, String ofBatch) throws SQLException {
+	void keysAreTheWholeRow(String columns, String single, String ofBatch) throws SQLException {
 		Sql.execute(this.connection, "create table v (" + columns + ")", "insert into v (n) values (9)",
 				"delete from v");
 		try (PreparedStatement insert = this.connection.prepareStatement("insert into v (n) values (?)",
@@ -84,7 +84,8 @@ class GeneratedKeysTests {
 			assertThat(keys(insert)).containsExactly(single);
 			ResultSet key = insert.getGeneratedKeys();
 			key.next();
-			assertThat(key.getObject("generated_key")).isEqualTo(key.getObject(single.split("=")[0]));
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> key.getObject("generated_key"))
+				.withMessageContaining("There is no column");
 			for (int n = 600; n < 604; n++) {
 				insert.setInt(1, n);
 				insert.addBatch();
@@ -125,6 +126,9 @@ class GeneratedKeysTests {
 			time default '10:00'           | java.sql.Time
 			numeric(5,2) default 1         | java.math.BigDecimal
 			boolean default true           | java.lang.Boolean
+			serial                         | java.lang.Integer
+			numeric(30,2) default 1        | java.math.BigDecimal
+			int[] default '{1}'            | java.sql.Array
 			""")
 	void keysHaveTheClassesOfTheirColumns(String column, Class<?> declared) throws SQLException {
 		Sql.execute(this.connection, "create table typed (n int, k " + column + ")");
@@ -138,6 +142,10 @@ class GeneratedKeysTests {
 				insert.executeBatch();
 				assertThat(firstKey(insert)).as(end).isInstanceOf(declared);
 			}
+		}
+		try (Statement delete = this.connection.createStatement()) {
+			delete.executeUpdate("delete from typed", Statement.RETURN_GENERATED_KEYS);
+			assertThat(firstKey(delete)).isInstanceOf(declared);
 		}
 	}
 
@@ -195,7 +203,7 @@ class GeneratedKeysTests {
 			assertThat(statement.executeUpdate("insert into t (name) values ('a'), ('b')",
 					Statement.RETURN_GENERATED_KEYS))
 				.isEqualTo(2);
-			assertThat(keys(statement)).containsExactly("id=1", "id=2");
+			assertThat(keys(statement)).containsExactly("id=1 name=a code=c1", "id=2 name=b code=c1");
 			statement.executeUpdate("insert into t (name) select name || 'x' from t order by id",
 					new String[] { "ID", "name" });
 			assertThat(keys(statement)).containsExactly("id=3 name=ax", "id=4 name=bx");
@@ -210,7 +218,7 @@ class GeneratedKeysTests {
 				statement.setString(1, name);
 				statement.executeUpdate();
 			}
-			assertThat(keys(statement)).containsExactly("id=1");
+			assertThat(keys(statement)).containsExactly("id=1 name=a code=new");
 		}
 	}
 
@@ -225,27 +233,53 @@ class GeneratedKeysTests {
 	}
 
 	@Test
-	void returnsNothingWithoutAnInsertedRow() throws SQLException {
+	void returnsNothingWithoutAWrittenRow() throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
 			statement.executeUpdate("insert into t (name) values ('a')");
 			statement.executeUpdate("insert or ignore into t (name) values ('a')", Statement.RETURN_GENERATED_KEYS);
 			assertThat(keys(statement)).isEmpty();
-			statement.executeUpdate("update t set code = 'z'", Statement.RETURN_GENERATED_KEYS);
+			statement.executeUpdate("update t set code = 'z' where false", Statement.RETURN_GENERATED_KEYS);
 			assertThat(keys(statement)).isEmpty();
 		}
 	}
 
-	@Test
-	void updateReturnsKeysOnlyWithReturning() throws SQLException {
-		try (Statement statement = this.connection.createStatement()) {
-			statement.executeUpdate("insert into t (name) values ('a'), ('b') -- two", Statement.RETURN_GENERATED_KEYS);
-			assertThat(keys(statement)).containsExactly("id=1", "id=2");
-			assertThat(statement.executeUpdate("update t set code = 'z' -- all", new String[] { "unknown" }))
-				.isEqualTo(2);
+	@ParameterizedTest
+	@ValueSource(strings = { "update t set code = 'c1' where id = 2 -- one",
+			"update main.t as x set code = 'c1' from (select 2 as two) s where x.id = s.two",
+			"with last as (select max(id) from t) delete from t where id in (select * from last)",
+			"update or ignore t set code = (select 'c1' order by 1 limit 1) where id = 2" })
+	void changedRowsAreKeys(String sql) throws SQLException {
+		Sql.execute(this.connection, "insert into t (name) values ('a'), ('b')");
+		this.connection.setAutoCommit(false);
+		try (Statement statement = this.connection.createStatement();
+				PreparedStatement batch = this.connection.prepareStatement(sql, new String[] { "NAME" })) {
+			assertThat(statement.executeUpdate(sql, Statement.RETURN_GENERATED_KEYS)).isOne();
+			assertThat(keys(statement)).containsExactly("id=2 name=b code=c1");
+			this.connection.rollback();
+			batch.addBatch();
+			assertThat(batch.executeBatch()).containsExactly(1);
+			assertThat(keys(batch)).containsExactly("name=b");
+			this.connection.rollback();
+			assertThat(statement.executeUpdate("/* verbatim */ " + sql, Statement.RETURN_GENERATED_KEYS)).isOne();
 			assertThat(keys(statement)).isEmpty();
-			assertThat(statement.executeUpdate("update t set code = 'y' returning id", Statement.RETURN_GENERATED_KEYS))
-				.isEqualTo(2);
-			assertThat(keys(statement)).containsExactly("id=1", "id=2");
+			this.connection.rollback();
+		}
+	}
+
+	@Test
+	void ownReturningGivesTheKeys() throws SQLException {
+		try (Statement statement = this.connection.createStatement()) {
+			assertThat(statement.executeUpdate("insert into t (name) values ('a') returning id",
+					Statement.RETURN_GENERATED_KEYS))
+				.isOne();
+			assertThat(keys(statement)).containsExactly("id=1");
+			assertThat(statement.execute("update t set code = 'y' returning code as newCode",
+					Statement.RETURN_GENERATED_KEYS))
+				.isFalse();
+			assertThat(statement.getUpdateCount()).isOne();
+			assertThat(keys(statement)).containsExactly("newcode=y");
+			assertThat(statement.execute("select 1", Statement.RETURN_GENERATED_KEYS)).isTrue();
+			assertThat(keys(statement)).isEmpty();
 		}
 	}
 

@@ -142,7 +142,7 @@ class SchemaChangeKeysTests {
 			assertThat(keys(statement)).isEqualTo("id=2,id=3");
 			recreate();
 			statement.executeUpdate("insert into t (name) values ('a'), ('b')", Statement.RETURN_GENERATED_KEYS);
-			assertThat(keys(statement)).isEqualTo("number=42,number=43");
+			assertThat(keys(statement)).isEqualTo("id=new,id=new");
 		}
 	}
 

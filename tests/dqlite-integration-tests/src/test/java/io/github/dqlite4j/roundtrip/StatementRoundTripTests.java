@@ -6,6 +6,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.Statement;
 
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -159,7 +160,8 @@ class StatementRoundTripTests extends AbstractRoundTripTests {
 			try (Statement statement = this.connection.createStatement();
 					ResultSet rows = statement.executeQuery("select id, name from t")) {
 				while (rows.next()) {
-					assertThat(rows.getObject(1)).isInstanceOf(Long.class);
+					assertThat(rows.getObject(1)).isInstanceOf(Number.class);
+					assertThat(rows.getObject(2)).isInstanceOf(String.class);
 				}
 			}
 		};
@@ -169,7 +171,9 @@ class StatementRoundTripTests extends AbstractRoundTripTests {
 	}
 
 	@Test
-	void generatedKey() throws Exception {
+	void generatedKeysInATransaction() throws Exception {
+		this.connection.setAutoCommit(false);
+		Sql.execute(this.connection, "insert into t (name) values ('first')");
 		try (PreparedStatement insert = this.connection.prepareStatement("insert into t (name) values (?)",
 				Statement.RETURN_GENERATED_KEYS)) {
 			assertThat(this.proxy.roundTrips(() -> {

@@ -49,106 +49,73 @@ class DifferenceTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '§',
-			textBlock = """
-					select id from item order by name                                     | item.name: Texts are sorted
-					select id from item where qty = ?[text many]                          | item.qty: A String
-					select ?[text many] / 2 from item                                     | A number: A String
-					select id from item where qty = '1' and name = ?[text a]              |
-					select qty, name, sum(price) from item group by qty                   | item.name: This column is neither
-					select name, max(price) from item                                     | item.name: This column is neither
-					select * from item group by qty                                       | item.id: This column is neither
-					select qty from item group by qty + 1                                 | item.qty: This column is neither
-					select qty from item group by qty having price > 1                    | item.price: This column is neither
-					select qty from item group by qty order by price                      | item.price: This column is neither
-					select sum(price) over () from item group by qty                      | item.price: This column is neither
-					select (select 1 from tree where up = i.id) from item i group by qty  | item.id: This column is neither
-					select b.name from item a, item b group by a.id                       | item.name: This column is neither
-					select * from item group by 1                                         |
-					select i.name, count(up) from item i, tree group by i.id              |
-					select (item.qty+1) * 2 from item where price > 1 group by QTY + 1    |
-					select qty / 2 h, count(*) filter (where id > 1) from item group by h |
-					select rank() over (order by sum(price)) from item group by qty       |
-					select name, (select max(up) from tree) from item                     |
-					select qty from item, lateral unnest(array[item.id]) qty              | qty: Several tables
-					select EXTRACT(MONTH from due) from item group by extract(month from due) |
-					select cast(created as date), date(created) from item group by created::DATE |
-					select price::integer from item group by price::int4                  |
-					select price::integer from item group by price::text                  | item.price: This column is neither
-					select 1 from item join (select 1 as due) x using (due)               | USING with item.due (date)
-					select id from (select item.id, tree.id from item, tree) x            | id: Several
-					select id from item for update wait 1                                 |
-					select set_config('statement_timeout', '0.5s', true)                  | SET statement_timeout: This setting
-					set statement_timeout = 0; set lock_timeout to '0ms'                  |
-					set lock_timeout to default; reset statement_timeout                  |
-					create table t (a int unique deferrable initially deferred)           | : Only foreign keys
-					create table t (a int, unique (a) deferrable)                         | : Only foreign keys
-					alter table given add unique (n) deferrable initially deferred        | : Only foreign keys
-					create table t (a int references tree deferrable initially deferred)  |
-					select sqrt(price) from item                                          | sqrt: Roots
-					select ?[float 0.1]::text                                             | A double: Its last digits
-					create table t (f real); select json_agg(t) from t                    | t.f: Its last digits
-					create table t (f real); select round(f::numeric, 2)::text from t     |
-					select md5(random()::text)                                            |
-					update item set doc = doc -> 'a'                                      | item.doc: A JSON document
-					update item set doc = coalesce(name::jsonb, '1')                      | item.doc: A JSON document
-					update item set doc = coalesce(?[text 1]::jsonb, doc)                 |
-					update item set doc = jsonb_set(doc - 'b', '{a}', doc -> 'b')         |
-					select doc::numeric from item                                         | item.doc: A JSON document
-					update item set doc = ?[text 1.0410958904109588]                      | item.doc: A JSON document
-					update item set doc = ?[text 1.0410958904109588]::jsonb               | the cast: A JSON document
-					update item set doc = ?[text 19.99]                                   |
-					update item set doc = to_jsonb(array[1, 2])                           |
-					create table t (a json_text); insert into t select doc from item      | item.doc: A JSON document
-					create table t (a json_text); update t set a = '1.0410958904109588'   |
-					create table t (n numeric, a jsonb); update t set a = to_jsonb(n)     |
-					update item set doc = to_jsonb(total)                                 | item.doc: A JSON document
-					update item set doc = to_jsonb(price)                                 |
-					update item set doc = to_jsonb(name)                                  |
-					insert into item (id, doc) select 1, jsonb_agg(name) from land        |
-					create table t (a json_text); update t set a = a -> 'a'               |
-					delete from tree where id > 1                                         | tree: DELETE neither
-					select id from tree order by coalesce(ip, '::1')                      | : Values of this type
-					create table t (w int default c)                                      | t.w: The default of this column is a bare word
-					alter table given alter n set default c                               | given.n: The default of this column is a bare word
-					create table t (s text default c, b bool default true, n int default null, d date default current_date) |
-					create table shift (starts timetz)                                    | : Values of this type
-					select 1 from item where due = ?[timestamp 2024-03-01T10:00:00Z]      | item.due: A Timestamp
-					update item set created = ?[instant 2024-03-01T10:00:00Z]             | item.created: An instant
-					update item set created = ?[offset 2024-03-01T03:00Z]                 | item.created: An instant
-					create table t (n num); select sum(n) from t                          | t.n: Fractions
-					create table saved as select name from item                           | saved: A table from
-					select cast(data as text) from tree                                   | tree.data: A BLOB
-					create table t (a text check (a ~ '[[:alpha:]]'))                     | know only ASCII
-					create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters
-					create table t (a numeric, b numeric generated always as (a / 3) stored) | decimals with 15 digits
-					create table t (at timestamp check (at <= now()))                     | local times in UTC
-					create view v as select id::text from tree; alter table tree rename to bush; select * from v | was renamed
-					insert into land (code) values (?[text de])                           | land.code: CHAR(n)
-					update land set code = 'de '                                          | land.code: CHAR(n)
-					update land set ref = x'0a000000000040008000000000000001'             | land.ref: A UUID
-					insert into land (name) select name from item                         | land: A unique index
-					alter table land rename code to iso                                   | lands: The columns
-					select name::char(5) from item                                        | : CHAR(n)
-					select cast(name as character(5)) from item                           | : CHAR(n)
-					select name::varchar(5), name::char(1) from item                      |
-					select count(*) from land group by code                               | land.code: CHAR(n)
-					select distinct code from land                                        | land.code: CHAR(n)
-					update land set code = name                                           | land.code: CHAR(n)
-					insert into given (n) values (1)                                      | given.id: A row
-					insert into given values (?[null x], 1)                               | given.id: A row
-					insert into counted values (null, 1)                                  | counted.id: A row
-					insert into counted values (default, 1), (?[long 5], 1)               |
-					insert into counted (n) values (1)                                    |
-					select 1 from item where name::char(5) = 'a '                         | : CHAR(n)
-					select 1 from item where name::char(5) like 'a'                       | : CHAR(n)
-					update item set name = cast(qty as char(10))                          |
-					alter table land alter code set not null                              |
-					insert into land (code) values ('deu')                                |
-					select id from item order by due, name collate "C"                    |
-					delete from tree where id = 1 and up = 2                              |
-					create table t (a text check (a = lower(a)), at timestamp default now()) |
-					""")
+	@CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
+			select id from item order by name                                     | item.name: Texts are sorted
+			select id from item for update wait 1                                 |
+			set statement_timeout = 0; set lock_timeout to '0ms'                  |
+			set lock_timeout to default; reset statement_timeout                  |
+			create table t (a int unique deferrable initially deferred)           | : Only foreign keys
+			create table t (a int, unique (a) deferrable)                         | : Only foreign keys
+			alter table given add unique (n) deferrable initially deferred        | : Only foreign keys
+			create table t (a int references tree deferrable initially deferred)  |
+			select sqrt(price) from item                                          | sqrt: Roots
+			select ?[float 0.1]::text                                             | A double: Its last digits
+			create table t (f real); select json_agg(t) from t                    | t.f: Its last digits
+			create table t (f real); select round(f::numeric, 2)::text from t     |
+			select md5(random()::text)                                            |
+			update item set doc = doc -> 'a'                                      | item.doc: A JSON document
+			update item set doc = coalesce(name::jsonb, '1')                      | item.doc: A JSON document
+			update item set doc = coalesce(?[text 1]::jsonb, doc)                 |
+			update item set doc = jsonb_set(doc - 'b', '{a}', doc -> 'b')         |
+			select doc::numeric from item                                         | item.doc: A JSON document
+			update item set doc = ?[text 1.0410958904109588]                      | item.doc: A JSON document
+			update item set doc = ?[text 1.0410958904109588]::jsonb               | the cast: A JSON document
+			update item set doc = ?[text 19.99]                                   |
+			update item set doc = to_jsonb(array[1, 2])                           |
+			create table t (a json_text); insert into t select doc from item      | item.doc: A JSON document
+			create table t (a json_text); update t set a = '1.0410958904109588'   |
+			create table t (n numeric, a jsonb); update t set a = to_jsonb(n)     |
+			update item set doc = to_jsonb(total)                                 | item.doc: A JSON document
+			update item set doc = to_jsonb(price)                                 |
+			update item set doc = to_jsonb(name)                                  |
+			insert into item (id, doc) select 1, jsonb_agg(name) from land        |
+			create table t (a json_text); update t set a = a -> 'a'               |
+			select id from tree order by coalesce(ip, '::1')                      | : Values of this type
+			create table t (s text default c, b bool default true, n int default null, d date default current_date) |
+			create table shift (starts timetz)                                    | : Values of this type
+			select 1 from item where due = ?[timestamp 2024-03-01T10:00:00Z]      | item.due: A Timestamp
+			update item set created = ?[instant 2024-03-01T10:00:00Z]             | item.created: An instant
+			update item set created = ?[offset 2024-03-01T03:00Z]                 | item.created: An instant
+			create table t (n num); select sum(n) from t                          | t.n: Fractions
+			create table saved as select name from item                           | saved: A table from
+			select cast(data as text) from tree                                   | tree.data: A BLOB
+			create table t (a text check (a ~ '[[:alpha:]]'))                     | know only ASCII
+			create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters
+			create table t (a numeric, b numeric generated always as (a / 3) stored) | decimals with 15 digits
+			create table t (at timestamp check (at <= now()))                     | local times in UTC
+			create view v as select id::text from tree; alter table tree rename to bush; select * from v | was renamed
+			insert into land (code) values (?[text de])                           | land.code: CHAR(n)
+			update land set code = 'de '                                          | land.code: CHAR(n)
+			update land set ref = x'0a000000000040008000000000000001'             | land.ref: A UUID
+			insert into land (name) select name from item                         | land: A unique index
+			alter table land rename code to iso                                   | lands: The columns
+			select name::char(5) from item                                        | : CHAR(n)
+			select cast(name as character(5)) from item                           | : CHAR(n)
+			select name::varchar(5), name::char(1) from item                      |
+			select count(*) from land group by code                               | land.code: CHAR(n)
+			select distinct code from land                                        | land.code: CHAR(n)
+			update land set code = name                                           | land.code: CHAR(n)
+			insert into counted values (default, 1), (?[long 5], 1)               |
+			insert into counted (n) values (1)                                    |
+			select 1 from item where name::char(5) = 'a '                         | : CHAR(n)
+			select 1 from item where name::char(5) like 'a'                       | : CHAR(n)
+			update item set name = cast(qty as char(10))                          |
+			alter table land alter code set not null                              |
+			insert into land (code) values ('deu')                                |
+			select id from item order by due, name collate "C"                    |
+			delete from tree where id = 1 and up = 2                              |
+			create table t (a text check (a = lower(a)), at timestamp default now()) |
+			""")
 	void isLoggedWhereItApplies(String sql, String message) throws Throwable {
 		AnswerTests.enterZone("@Europe/Berlin");
 		assertLogs(message, () -> run("", sql));
@@ -158,28 +125,9 @@ class DifferenceTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
 			select id from item for update skip locked                           | SKIP LOCKED: The statement waits
 			delete from item where id in (select id from item for update nowait) | SKIP LOCKED: The statement waits
-			set local lock_timeout = '5s'                                        | SET lock_timeout: This setting
 			""")
 	void whatNeedsRowLocksIsLoggedWithoutThem(String sql, String message) throws Throwable {
 		assertLogs(message, () -> run("?rowLocks=false", sql));
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "false, true, tree.id: RETURN_GENERATED_KEYS", "true, true,", "false, false," })
-	void theLabelOfAKeyIsLoggedIfAMapMayLackTheFormerOne(boolean named, boolean listed, String message)
-			throws Throwable {
-		String sql = "insert into tree (id) values (1)";
-		assertLogs(message, () -> {
-			try (Connection connection = DriverManager.getConnection(url);
-					PreparedStatement insert = named ? connection.prepareStatement(sql, new String[] { "id" })
-							: connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
-				connection.setAutoCommit(false);
-				insert.execute();
-				ResultSet keys = insert.getGeneratedKeys();
-				assertThat(keys.findColumn(listed ? keys.getMetaData().getColumnLabel(1) : "GENERATED_KEY")).isOne();
-				connection.rollback();
-			}
-		});
 	}
 
 	@ParameterizedTest

@@ -32,7 +32,7 @@ class P6SpyTests {
 	void interceptsStatementsWithTheirValues() {
 		this.jdbc.sql("create table item (id integer primary key autoincrement, name text)").update();
 		GeneratedKeyHolder keys = new GeneratedKeyHolder();
-		this.jdbc.sql("insert into item (name) values (?)").param("pen").update(keys);
+		this.jdbc.sql("insert into item (name) values (?)").param("pen").update(keys, "id");
 		assertThat(keys.getKey()).isEqualTo(1L);
 		assertThat(statements).contains("insert into item (name) values ('pen')");
 	}

@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.generator.EventType;
+import org.hibernate.generator.values.internal.GeneratedValuesHelper;
 import org.hibernate.id.insert.GetGeneratedKeysDelegate;
 import org.hibernate.persister.entity.EntityPersister;
 
@@ -22,17 +23,17 @@ public final class IdColumnDelegate extends GetGeneratedKeysDelegate {
 	 */
 	public IdColumnDelegate(EntityPersister persister) {
 		super(persister, true, EventType.INSERT);
-		this.columns = persister.getRootTableKeyColumnNames().clone();
-		for (int i = 0; i < this.columns.length; i++) {
-			this.columns[i] = new SqlTokens(this.columns[i]).takeName();
-		}
+		// of a composite key, these are only the generated parts
+		this.columns = this.jdbcValuesMappingProducer.getResultBuilders()
+			.stream()
+			.map((result) -> GeneratedValuesHelper.getActualGeneratedModelPart(result.getModelPart()))
+			.map((part) -> new SqlTokens(part.getSelectionExpression()).takeName())
+			.toArray(String[]::new);
 	}
 
 	@Override
 	public PreparedStatement prepareStatement(String sql, SharedSessionContractImplementor session) {
-		// the driver knows which part of a composite key is generated
-		return (this.columns.length != 1) ? super.prepareStatement(sql, session)
-				: session.getJdbcCoordinator().getMutationStatementPreparer().prepareStatement(sql, this.columns);
+		return session.getJdbcCoordinator().getMutationStatementPreparer().prepareStatement(sql, this.columns);
 	}
 
 }

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.GeneratedKeyHolder;
 import org.springframework.jdbc.support.KeyHolder;
@@ -58,9 +59,9 @@ class JdbcClientTests {
 	void generatedKeyOfOneRow() {
 		KeyHolder keys = new GeneratedKeyHolder();
 		this.jdbc.sql("INSERT INTO task (title) VALUES (:title)").param("title", "Read").update(keys);
-		assertThat(keys.getKeys()).containsOnlyKeys("id");
-		assertThat(keys.getKeyAs(Long.class))
-			.isEqualTo(this.jdbc.sql("SELECT id FROM task").query(Long.class).single());
+		assertThat(keys.getKeys()).containsKeys("id", "done").containsEntry("title", "Read");
+		assertThatExceptionOfType(InvalidDataAccessApiUsageException.class).isThrownBy(keys::getKey);
+		assertThat(keys.getKeys().get("id")).isEqualTo(this.jdbc.sql("SELECT id FROM task").query(Long.class).single());
 	}
 
 	@Test
@@ -76,10 +77,10 @@ class JdbcClientTests {
 	void generatedKeyOfAnUpsert() {
 		String upsert = "INSERT INTO task (title, done) VALUES (?, ?) ON CONFLICT (title) DO UPDATE SET done = excluded.done";
 		KeyHolder first = new GeneratedKeyHolder();
-		this.jdbc.sql(upsert).params("a", false).update(first);
+		this.jdbc.sql(upsert).params("a", false).update(first, "id");
 		this.jdbc.sql("INSERT INTO task (title) VALUES ('b')").update();
 		KeyHolder second = new GeneratedKeyHolder();
-		this.jdbc.sql(upsert).params("a", true).update(second);
+		this.jdbc.sql(upsert).params("a", true).update(second, "id");
 		assertThat(second.getKey()).isEqualTo(first.getKey());
 	}
 

@@ -105,7 +105,8 @@ class JdbcTemplateTests {
 			statement.setString(1, "a");
 			return statement;
 		}, keys);
-		assertThat(this.jdbc.queryForObject("SELECT title FROM task WHERE id = ?", String.class, keys.getKey()))
+		assertThat(
+				this.jdbc.queryForObject("SELECT title FROM task WHERE id = ?", String.class, keys.getKeys().get("id")))
 			.isEqualTo("a");
 	}
 

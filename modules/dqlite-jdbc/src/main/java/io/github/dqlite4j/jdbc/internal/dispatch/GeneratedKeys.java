@@ -16,13 +16,12 @@ import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
-import io.github.dqlite4j.jdbc.sql.Insertion;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
+import io.github.dqlite4j.jdbc.sql.WriteTarget;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
@@ -31,17 +30,23 @@ import io.github.dqlite4j.protocol.RowsEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The generated keys that an application requested. The engine returns the rowid of the
- * last inserted row for nothing, which serves if the key of a single row is the alias of
- * the rowid. Other keys come from a RETURNING clause. A batch reads them by rowid after
- * its last execution, so that executions need not wait for each other.
+ * The generated keys that an application requested. As with PostgreSQL's driver, they are
+ * the named columns of each written row, or else all of them, and come from a RETURNING
+ * clause. There are two quicker ways for an INSERT of one row. The engine reports its
+ * rowid for nothing, which serves if only the alias of the rowid is wanted. And a batch
+ * reads the columns by rowid after its last execution, so that executions need not wait
+ * for each other.
+ * <p>
+ * Verbatim SQL and virtual tables have SQLite's keys: the rowids of inserted rows.
  */
 public final class GeneratedKeys {
 
 	/**
-	 * The label of a rowid that is no column. It also finds the first column of any keys.
+	 * The label of a rowid that is no column.
 	 */
-	public static final String ROWID_LABEL = "GENERATED_KEY";
+	private static final String ROWID_LABEL = "GENERATED_KEY";
+
+	private static final Set<String> BEHIND_RETURNING = Set.of("ORDER", "LIMIT");
 
 	/**
 	 * Selects the alias of the rowid. Any other primary key has an index.
@@ -66,7 +71,7 @@ public final class GeneratedKeys {
 
 	private final List<@Nullable Object[]> keys = new ArrayList<>();
 
-	private List<String> names = List.of(ROWID_LABEL);
+	private List<String> names = List.of();
 
 	/**
 	 * Whether the statement inserts at most one row, whose rowid the engine returns.
@@ -83,17 +88,6 @@ public final class GeneratedKeys {
 	 * Whether the rows of the statement's own RETURNING are the keys.
 	 */
 	private boolean returned;
-
-	/**
-	 * The table, if the driver has chosen the key of its single new row.
-	 */
-	private @Nullable String chosenOf;
-
-	/**
-	 * Whether keys were requested of an UPDATE or DELETE. It returns none, because a
-	 * program that asks with every statement would hold a key for each changed row.
-	 */
-	private boolean ofUpdate;
 
 	private @Nullable Translation types;
 
@@ -139,10 +133,10 @@ public final class GeneratedKeys {
 	}
 
 	/**
-	 * Take the rows of the statement's own RETURNING as the keys.
+	 * Take the rows of a statement's own RETURNING as the keys, if any were requested.
 	 */
 	public GeneratedKeys fromReturning() {
-		this.returned = true;
+		this.returned = this.requested;
 		return this;
 	}
 
@@ -164,55 +158,80 @@ public final class GeneratedKeys {
 	 */
 	SqlStatement adapt(Translated translated, Runner runner, Deadline deadline) throws SQLException {
 		SqlStatement statement = translated.statement();
-		Insertion insertion = this.requested ? Insertion.of(statement) : null;
-		this.singleRow = insertion != null && insertion.singleRow();
+		WriteTarget target = this.requested ? WriteTarget.of(statement) : null;
+		this.singleRow = target != null && target.singleRow();
 		this.lookup = null;
-		this.ofUpdate = this.requested && statement.kind() == StatementKind.UPDATE;
-		if (insertion == null) {
+		if (target == null) {
 			if (statement.kind() == StatementKind.RETURNING) {
 				this.types = translated.translation();
 			}
 			return statement;
 		}
-		Table table = target(translated, insertion, runner, deadline);
-		List<String> columns = this.columnIndexes.isEmpty() ? this.columnNames
-				: namesOfIndexes(insertion, runner.executor(), deadline);
-		if (columns.isEmpty()) {
-			columns = translated.translation().generation().keys();
+		Table table = table(translated, target, runner, deadline);
+		boolean ofSqlite = table == null || table.columns().isEmpty() && table.view() == null;
+		if (ofSqlite && statement.kind() != StatementKind.INSERT) {
+			return statement;
 		}
-		this.chosenOf = (columns.isEmpty() && this.singleRow) ? insertion.table() : null;
-		if (columns.isEmpty() && table != null) {
-			columns = keyOf(table);
-		}
-		else if (columns.isEmpty() && !this.singleRow) {
-			columns = names(runner.executor(), deadline, ROWID, insertion.table());
-		}
-		String rowid = columns.isEmpty() ? ROWID_LABEL
-				: (this.singleRow && table != null) ? asRowid(columns, table) : null;
-		label((rowid != null) ? List.of(rowid) : columns);
-		this.types = (rowid == null && table != null) ? typesOf(columns, insertion, table) : null;
-		return (rowid != null) ? statement : returning(statement, columns);
+		List<String> columns = columns(target, ofSqlite ? null : table, runner.executor(), deadline);
+		label(columns.isEmpty() ? List.of(ROWID_LABEL) : columns);
+		this.types = (table != null && !table.columns().isEmpty())
+				? runner.translations().of(query(columns, target), Call.NO_ARGUMENTS, deadline).translation() : null;
+		boolean rowid = columns.isEmpty() || this.singleRow && table != null && isRowid(columns, table);
+		return rowid ? statement : returning(statement, columns);
 	}
 
-	private static Translation typesOf(List<String> columns, Insertion target, Table table) {
-		return Translation.ofColumns(
-				SqlStatement.ofCatalog("SELECT " + quoted(columns, "") + " FROM " + tableName(target), 0), table,
-				columns);
+	/**
+	 * Return the columns to return; none for the rowid.
+	 * @param table the table or view, or {@code null} for SQLite's keys
+	 */
+	private List<String> columns(WriteTarget target, @Nullable Table table, StatementExecutor executor,
+			Deadline deadline) throws SQLException {
+		if (!this.columnNames.isEmpty()) {
+			return (table != null) ? labels(this.columnNames, table) : this.columnNames;
+		}
+		if (table == null && this.columnIndexes.isEmpty()) {
+			return this.singleRow ? List.of() : names(executor, deadline, ROWID, target.table());
+		}
+		List<String> all = (table != null && table.view() == null) ? table.columns().stream().map(table::label).toList()
+				: allColumns(target, executor, deadline);
+		return this.columnIndexes.isEmpty() ? all : atIndexes(all, target);
+	}
+
+	private static List<String> labels(List<String> names, Table table) {
+		return names.stream().map((name) -> {
+			Table.Column column = table.column(name);
+			return (column != null) ? table.label(column) : name;
+		}).toList();
+	}
+
+	/**
+	 * Return the query whose result is read like the keys. It is never run.
+	 */
+	private static SqlStatement query(List<String> columns, WriteTarget target) {
+		return new SqlStatement("SELECT " + quoted(columns, "") + " FROM " + tableName(target), StatementKind.QUERY,
+				List.of("SELECT"), null, 0, Set.of());
 	}
 
 	private static SqlStatement returning(SqlStatement statement, List<String> columns) throws SQLException {
 		// an unclosed comment would hide the clause
 		StatementGuard.check(statement);
-		String sql = statement.sql() + " RETURNING " + quoted(columns, "");
-		return new SqlStatement(sql, StatementKind.RETURNING, statement.words(), null, statement.parameterCount(),
-				Set.of());
+		String sql = statement.sql();
+		int end = sql.length();
+		if (statement.kind() == StatementKind.UPDATE) {
+			SqlTokens tokens = new SqlTokens(sql);
+			tokens.skipTo(BEHIND_RETURNING);
+			end = tokens.isAtEnd() ? end : tokens.previousEnd();
+		}
+		return new SqlStatement(sql.substring(0, end) + " RETURNING " + quoted(columns, "") + sql.substring(end),
+				StatementKind.RETURNING, statement.words(), null, statement.parameterCount(), statement.traits(),
+				statement.lockTimeout());
 	}
 
 	/**
 	 * Return the table, which the translation has usually read; none for the rules of
 	 * SQLite.
 	 */
-	private static @Nullable Table target(Translated translated, Insertion insertion, Runner runner, Deadline deadline)
+	private static @Nullable Table table(Translated translated, WriteTarget target, Runner runner, Deadline deadline)
 			throws SQLException {
 		if (translated.statement().has(SqlStatement.Trait.VERBATIM)) {
 			return null;
@@ -221,41 +240,17 @@ public final class GeneratedKeys {
 			// the node will not notice that the table has changed
 			runner.translations().checkSchema(deadline);
 		}
-		return runner.translations().table(insertion.schema(), insertion.table(), deadline);
+		return runner.translations().table(target.schema(), target.table(), deadline);
 	}
 
 	/**
-	 * Choose the columns for an application that has named none. PostgreSQL's driver
-	 * returns all, but Spring's {@code KeyHolder.getKey()} accepts only one.
+	 * Return whether the only column has the value of the rowid.
 	 */
-	private static List<String> keyOf(Table table) {
-		String alias = table.rowidAlias();
-		if (alias != null) {
-			return List.of(alias);
-		}
-		for (Table.Column column : table.columns()) {
-			String value = column.defaultValue();
-			if (value != null
-					&& SqlTokens.all(value).stream().anyMatch((token) -> token.is("NEXTVAL") || token.is("NEXT"))) {
-				return List.of(column.name());
-			}
-		}
-		return table.key(null);
-	}
-
-	/**
-	 * Return the label of the only column if its value is the rowid.
-	 */
-	private static @Nullable String asRowid(List<String> columns, Table table) {
-		if (columns.size() > 1) {
-			return null;
-		}
-		String name = columns.get(0);
-		if (name.equalsIgnoreCase(table.rowidAlias())) {
-			return table.rowidAlias();
-		}
+	private static boolean isRowid(List<String> columns, Table table) {
+		String name = columns.getFirst();
 		// RETURNING does not know the rowid in a virtual table
-		return (name.equalsIgnoreCase("rowid") && table.columns().isEmpty()) ? name : null;
+		return columns.size() == 1 && (name.equalsIgnoreCase(table.rowidAlias())
+				|| name.equalsIgnoreCase("rowid") && table.columns().isEmpty());
 	}
 
 	/**
@@ -269,21 +264,25 @@ public final class GeneratedKeys {
 		this.names = labels;
 	}
 
-	private List<String> namesOfIndexes(Insertion insertion, StatementExecutor executor, Deadline deadline)
+	private static List<String> allColumns(WriteTarget target, StatementExecutor executor, Deadline deadline)
 			throws SQLException {
-		String schema = insertion.schema();
+		String schema = target.schema();
 		List<String> all = (schema != null)
-				? names(executor, deadline, COLUMNS.formatted("?, ?"), insertion.table(), schema)
-				: names(executor, deadline, COLUMNS.formatted("?"), insertion.table());
+				? names(executor, deadline, COLUMNS.formatted("?, ?"), target.table(), schema)
+				: names(executor, deadline, COLUMNS.formatted("?"), target.table());
 		if (all.isEmpty()) {
-			throw new SQLSyntaxErrorException("no such table: " + insertion.table(),
+			throw new SQLSyntaxErrorException("no such table: " + target.table(),
 					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
 		}
+		return all;
+	}
+
+	private List<String> atIndexes(List<String> all, WriteTarget target) throws SQLException {
 		List<String> found = new ArrayList<>();
 		for (int index : this.columnIndexes) {
 			if (index < 1 || index > all.size()) {
 				throw SqlExceptions.state("There is no column " + index + " to return as a generated key: the table "
-						+ insertion.table() + " has the columns 1 to " + all.size(), SqlState.UNDEFINED_COLUMN);
+						+ target.table() + " has the columns 1 to " + all.size(), SqlState.UNDEFINED_COLUMN);
 			}
 			found.add(all.get(index - 1));
 		}
@@ -304,18 +303,18 @@ public final class GeneratedKeys {
 	SqlStatement adaptBatch(Translated translated, Runner runner, Deadline deadline) throws SQLException {
 		SqlStatement statement = translated.statement();
 		SqlStatement adapted = adapt(translated, runner, deadline);
-		Insertion insertion = (adapted != statement && this.singleRow) ? Insertion.of(statement) : null;
-		if (insertion == null || names(runner.executor(), deadline, HAS_ROWID, insertion.table()).isEmpty()) {
+		WriteTarget target = (adapted != statement && this.singleRow) ? WriteTarget.of(statement) : null;
+		if (target == null || names(runner.executor(), deadline, HAS_ROWID, target.table()).isEmpty()) {
 			return adapted;
 		}
-		this.lookup = "SELECT " + quoted(this.names, "t.") + " FROM " + tableName(insertion)
+		this.lookup = "SELECT " + quoted(this.names, "t.") + " FROM " + tableName(target)
 				+ " t JOIN json_each(?) j ON t.rowid = j.value ORDER BY j.key";
 		return statement;
 	}
 
-	private static String tableName(Insertion insertion) {
-		String schema = insertion.schema();
-		return quoted(List.of(insertion.table()), (schema != null) ? Quoting.identifier(schema) + "." : "");
+	private static String tableName(WriteTarget target) {
+		String schema = target.schema();
+		return quoted(List.of(target.table()), (schema != null) ? Quoting.identifier(schema) + "." : "");
 	}
 
 	/**
@@ -384,24 +383,9 @@ public final class GeneratedKeys {
 	}
 
 	/**
-	 * Warn if the application lists the label of a key that the driver has chosen.
-	 * Spring's {@code KeyHolder} copies them into a map, where the driver can't see a
-	 * look-up of another one. Nor can that map have all columns, because {@code getKey()}
-	 * accepts only one entry.
-	 */
-	public void labelsRead() {
-		if (this.chosenOf != null && !this.names.contains(ROWID_LABEL)) {
-			Difference.KEY_LABEL.appliesTo(this.chosenOf + "." + this.names.get(0));
-		}
-	}
-
-	/**
 	 * Return the keys so far.
 	 */
 	public RowStream rows() {
-		if (this.ofUpdate && this.keys.isEmpty()) {
-			Difference.KEYS_OF_UPDATE.appliesTo("getGeneratedKeys");
-		}
 		// a batch that has failed has only got as far as the rowids
 		int known = (this.lookup != null) ? 0 : this.keys.size();
 		return RowStream.of(RowsEncoder.encode(this.names, this.keys.subList(0, known)));

@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
-import io.github.dqlite4j.jdbc.sql.Insertion;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
+import io.github.dqlite4j.jdbc.sql.WriteTarget;
 
 /**
  * Finds out whether a transaction can step aside, and which tables it has changed. It
@@ -105,8 +105,8 @@ public final class Survey {
 			throw new NotRepeatableException(step, "uses a table of the engine, as restarting the ids of a table does");
 		}
 		requireOwnCounters(step, followsWrite);
-		Insertion insertion = step.footprint().writesVirtualTable() ? Insertion.of(statement) : null;
-		if (step.footprint().writesVirtualTable() && (insertion == null || !insertion.singleRow())) {
+		WriteTarget target = step.footprint().writesVirtualTable() ? WriteTarget.of(statement) : null;
+		if (step.footprint().writesVirtualTable() && (target == null || !target.singleRow())) {
 			throw new NotRepeatableException(step, "changes rows of a virtual table");
 		}
 	}

@@ -18,16 +18,15 @@ import org.jspecify.annotations.Nullable;
  * The values that are generated for a statement, by sequences and by its table.
  *
  * @param steps what must be done with sequences before each execution, in this order
- * @param keys the columns of the primary key whose generated values are not the rowid
  * @param countedTable the table whose counter gives the new rows their ids, in lower case
  * @param onlyInserts whether each row that the statement counts is a new one
  */
-public record GeneratedValues(List<Step> steps, List<String> keys, @Nullable String countedTable, boolean onlyInserts) {
+public record GeneratedValues(List<Step> steps, @Nullable String countedTable, boolean onlyInserts) {
 
 	/**
 	 * That of a statement that generates nothing.
 	 */
-	public static final GeneratedValues NONE = new GeneratedValues(List.of(), List.of(), null, false);
+	public static final GeneratedValues NONE = new GeneratedValues(List.of(), null, false);
 
 	static GeneratedValues of(SequenceUses uses, Slots given) throws SQLException {
 		boolean forEachRow = uses.calls()
@@ -42,8 +41,8 @@ public record GeneratedValues(List<Step> steps, List<String> keys, @Nullable Str
 			steps.add(new Step(call.action(), call.name(), (call.query() != null) ? query(call.query(), given) : null,
 					call.argument()));
 		}
-		return (steps.isEmpty() && uses.keys().isEmpty() && uses.countedTable() == null) ? NONE
-				: new GeneratedValues(steps, uses.keys(), uses.countedTable(), uses.onlyInserts());
+		return (steps.isEmpty() && uses.countedTable() == null) ? NONE
+				: new GeneratedValues(steps, uses.countedTable(), uses.onlyInserts());
 	}
 
 	private static Translation query(String sql, Slots given) {

@@ -40,8 +40,6 @@ public final class SequenceUses {
 
 	private final List<Call> calls = new ArrayList<>();
 
-	private final List<String> keys = new ArrayList<>();
-
 	private @Nullable Numbering numbering;
 
 	private @Nullable Query main;
@@ -70,13 +68,6 @@ public final class SequenceUses {
 
 	public List<Call> calls() {
 		return this.calls;
-	}
-
-	/**
-	 * Return the columns of the primary key whose generated values are not the rowid.
-	 */
-	public List<String> keys() {
-		return this.keys;
 	}
 
 	/**
@@ -162,10 +153,6 @@ public final class SequenceUses {
 		if (column.equals(table.counted()) && column.defaultValue() == null) {
 			this.countedTable = table.name().toLowerCase(Locale.ROOT);
 			this.onlyInserts = plain;
-		}
-		else if (!column.equals(table.counted()) && !this.keys.contains(column.name())
-				&& table.key(null).stream().anyMatch(column.name()::equalsIgnoreCase)) {
-			this.keys.add(column.name());
 		}
 	}
 
