@@ -4,6 +4,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 
 import io.github.dqlite4j.client.ConnectionOptions;
@@ -68,6 +69,15 @@ import org.jspecify.annotations.Nullable;
  * text, which SQLite's functions can read.
  */
 public class DqliteDialect extends TextTemporalDialect {
+
+	/**
+	 * The columns of a result whose JDBC type does not tell their class, as with
+	 * PostgreSQL's driver.
+	 */
+	private static final Map<Map.Entry<String, Integer>, Integer> RESULT_TYPES = Map.of(Map.entry("bool", SqlTypes.BIT),
+			SqlTypes.BOOLEAN, Map.entry("bytea", SqlTypes.BINARY), SqlTypes.VARBINARY,
+			Map.entry("timestamptz", SqlTypes.TIMESTAMP), SqlTypes.TIMESTAMP_UTC, Map.entry("interval", SqlTypes.OTHER),
+			SqlTypes.VARCHAR);
 
 	// clusters with other builds of the engine may have an older SQLite
 	private static final DatabaseVersion MINIMUM_VERSION = DatabaseVersion.make(3, 40);
@@ -184,6 +194,10 @@ public class DqliteDialect extends TextTemporalDialect {
 			JdbcTypeRegistry jdbcTypeRegistry) {
 		if (jdbcTypeCode == SqlTypes.ARRAY) {
 			return DqliteTypes.array(columnTypeName, jdbcTypeRegistry);
+		}
+		Integer ofResult = RESULT_TYPES.get(Map.entry(columnTypeName, jdbcTypeCode));
+		if (ofResult != null) {
+			return jdbcTypeRegistry.getDescriptor(ofResult);
 		}
 		return switch (columnTypeName.toLowerCase(Locale.ROOT)) {
 			case "uuid" -> jdbcTypeRegistry.getDescriptor(SqlTypes.UUID);

@@ -1,7 +1,5 @@
 package io.github.dqlite4j.hibernate;
 
-import java.sql.Blob;
-
 import jakarta.persistence.ColumnResult;
 import jakarta.persistence.ConstructorResult;
 import jakarta.persistence.Entity;
@@ -27,16 +25,8 @@ class ConstructorResultTests {
 			.withStackTraceContaining("5000000000");
 	}
 
-	@Test
-	void aConstructorGetsTheClassesOfEarlierReleases(TestDatabase database) throws Exception {
-		Wide row = read(create(database), Wide.class);
-		assertThat(row.id()).isEqualTo(1L);
-		assertThat(row.x()).isEqualTo(1.7);
-		assertThat(row.data().getBytes(1, 1)).containsExactly(7);
-	}
-
 	private static SessionFactory create(TestDatabase database) {
-		database.execute("create table t (id serial primary key, x real, data blob, name text)");
+		database.execute("/* verbatim */ create table t (id integer primary key, x real, data blob, name text)");
 		database.execute("insert into t (x, data, name) values (1.7, x'07', 'a')");
 		return database.create(Mappings.class);
 	}
@@ -49,16 +39,11 @@ class ConstructorResultTests {
 	record Narrow(String name, Integer id, float x, byte[] data) {
 	}
 
-	record Wide(Long id, Double x, Blob data) {
-	}
-
 	@Entity(name = "Mappings")
 	@SqlResultSetMapping(name = "Narrow",
 			classes = @ConstructorResult(targetClass = Narrow.class,
 					columns = { @ColumnResult(name = "name", type = String.class), @ColumnResult(name = "id"),
 							@ColumnResult(name = "x"), @ColumnResult(name = "data") }))
-	@SqlResultSetMapping(name = "Wide", classes = @ConstructorResult(targetClass = Wide.class,
-			columns = { @ColumnResult(name = "id"), @ColumnResult(name = "x"), @ColumnResult(name = "data") }))
 	static class Mappings {
 
 		@Id

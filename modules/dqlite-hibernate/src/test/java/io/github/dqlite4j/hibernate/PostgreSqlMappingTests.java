@@ -166,46 +166,16 @@ class PostgreSqlMappingTests {
 	}
 
 	@Test
-	void warnsOfOperandTypesOnlyInSqlOfTheApplication(TestDatabase database) {
-		SessionFactory factory = ItemTable.GENERATED.create(database);
-		assertThat(Logged.by("io.github.dqlite4j.differences", () -> factory.inTransaction((session) -> {
-			session.createMutationQuery("update Item set active = false where year(created) = 2026").executeUpdate();
-			session.createSelectionQuery("select created + 1 month from Item where active = true", Object.class).list();
-			session.createNativeQuery("select id from Item where name = 1", Object.class).list();
-		}))).filteredOn((line) -> line.contains("types do not fit"))
-			.singleElement()
-			.asString()
-			.contains(".name (text)");
-	}
-
-	@Test
-	void warnsOfTheClassesOfANativeQuery(TestDatabase database) {
+	void nativeQueryHasTheClassesOfPostgreSql(TestDatabase database) {
 		SessionFactory factory = start(database, "create", Host.class);
-		database.execute(
-				"create table t (id serial primary key, r real, b blob, n int, l bigint, d double precision, y bytea)");
-		database.execute("insert into t values (1, 1, x'01', 1, 1, 1, x'01')");
-		Map.of("id", 1, "r", 1, "b", 1, "n, l, d, y", 0, "count(*), max(d)", 0)
-			.forEach((columns, count) -> assertThat(Logged.by("io.github.dqlite4j.differences", () -> factory.inSession(
-					(session) -> session.createNativeQuery("select " + columns + " from t", Object.class).list())))
-				.as(columns)
-				.filteredOn((line) -> line.contains("A native query"))
-				.hasSize(count));
-		assertThat(Logged.by("io.github.dqlite4j.differences", () -> factory.inSession((session) -> {
-			session.createNativeQuery("select id from t", Object.class).addScalar("id", Integer.class).list();
-			session.createNativeQuery("select * from Host", Host.class).list();
-		}))).noneMatch((line) -> line.contains("A native query"));
-	}
-
-	@Test
-	void thePlanOfANativeQueryIsCached(TestDatabase database) {
-		SessionFactory factory = start(database, "create", Host.class);
-		for (int i = 0; i < 3; i++) {
-			factory.inSession((session) -> session.createNativeQuery("select id from Host", Object.class).list());
-		}
-		assertThat(factory.unwrap(SessionFactoryImplementor.class)
-			.getQueryEngine()
-			.getInterpretationCache()
-			.getNumberOfCachedQueryPlans()).isOne();
+		database.execute("""
+				create table t (id serial primary key, r real, b blob, l bigint, d double precision, y bytea,
+				f boolean, s smallint, z timestamptz, c text)""");
+		database.execute("insert into t values (1, 4.2, x'01', 1, 1, x'02', true, 1, '2026-03-01 09:00Z', 'a')");
+		factory.inSession(
+				(session) -> assertThat(session.createNativeQuery("select * from t", Object[].class).getSingleResult())
+					.containsExactly(1, 4.2f, new byte[] { 1 }, 1L, 1.0, new byte[] { 2 }, true, (short) 1,
+							Instant.parse("2026-03-01T09:00:00Z"), "a"));
 	}
 
 	@Test

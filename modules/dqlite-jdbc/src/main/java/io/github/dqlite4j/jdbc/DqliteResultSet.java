@@ -163,6 +163,10 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		if (this.query != null && row.type(column - 1) == ValueType.FLOAT) {
 			this.query.noteShown(column - 1, row.getDouble(column - 1));
 		}
+		String text = PostgresText.of(type(column), known(column), row, column - 1);
+		if (text != null) {
+			return text;
+		}
 		BigDecimal decimal = TypedValues.decimal(type(column), row, column - 1);
 		return (decimal != null && Math.abs(decimal.scale()) < Short.MAX_VALUE) ? decimal.toPlainString()
 				: (row.type(column - 1) == ValueType.TEXT) ? shown(row, column)
@@ -176,6 +180,10 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	private @Nullable SqlType type(int column) {
 		return (this.query != null) ? this.query.resultType(column - 1) : null;
+	}
+
+	private ResultType known(int column) {
+		return (this.query != null) ? this.query.values(column - 1) : ResultType.UNKNOWN;
 	}
 
 	private @Nullable Instant instant(int column) throws SQLException {
@@ -302,7 +310,10 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	}
 
 	private Object number(Number value, int column) throws SQLException {
-		ResultType known = (this.query != null) ? this.query.values(column - 1) : ResultType.UNKNOWN;
+		ResultType known = known(column);
+		if (value instanceof Double stored && known.type().kind() == SqlType.Kind.DOUBLE) {
+			return TypedValues.floating(stored, known);
+		}
 		if (value instanceof Long && known.type().kind() == SqlType.Kind.INTEGER && !known.declared().isEmpty()) {
 			// this spares an ID the round trip for its declaration
 			boolean narrow = known.type().size() < Long.SIZE && value.longValue() == value.intValue();
@@ -564,7 +575,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	public ResultSetMetaData getMetaData() throws SQLException {
 		ValueType[] types = this.cursor.typesOfFirstRow();
-		return new DqliteResultSetMetaData(labels(), types, this::origins, this::isTimeOfDay);
+		return new DqliteResultSetMetaData(labels(), types, this::origins, this::isTimeOfDay, this::known);
 	}
 
 	/**

@@ -5,10 +5,12 @@ import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Types;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Describes the columns of a result. The engine sends their names, and a type with each
  * value. The declared types are read on first use, which costs a round trip. A declared
  * type is only reported if the value in the first row matches it, because most tables do
- * not enforce types.
+ * not enforce types. A translated query reports it as a {@link PostgresType}.
  */
 final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper {
 
@@ -33,18 +35,23 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 
 	private final IntPredicate timesOfDay;
 
+	private final IntFunction<ResultType> known;
+
 	/**
 	 * Create metadata.
 	 * @param names the labels of the columns
 	 * @param types the types of the values in the first row; NULL if there is no row
 	 * @param origins finds the table columns of the result's columns
 	 * @param timesOfDay tells the columns that are read as a {@link Time}
+	 * @param known tells what the translation knows of a column
 	 */
-	DqliteResultSetMetaData(List<String> names, ValueType[] types, Origins origins, IntPredicate timesOfDay) {
+	DqliteResultSetMetaData(List<String> names, ValueType[] types, Origins origins, IntPredicate timesOfDay,
+			IntFunction<ResultType> known) {
 		this.names = names;
 		this.types = types;
 		this.origins = origins;
 		this.timesOfDay = timesOfDay;
+		this.known = known;
 	}
 
 	private int index(int column) throws SQLException {
@@ -91,20 +98,49 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 
 	@Override
 	public int getColumnType(int column) throws SQLException {
+		PostgresType type = postgresType(column);
+		if (type != null) {
+			return type.jdbcType();
+		}
 		CatalogColumn declared = declaration(column);
 		return (declared == null && this.types[column - 1] == ValueType.NULL) ? Types.NULL : type(column).jdbcType();
 	}
 
 	/**
-	 * Return the declared type, or else that of the value in the first row.
+	 * Return the declared type, or else that of the value in the first row, or of the
+	 * expression if that value is NULL.
 	 */
 	private CatalogType type(int column) throws SQLException {
 		CatalogColumn declared = declaration(column);
-		return (declared != null) ? declared.type() : undeclared(this.types[column - 1]);
+		if (declared != null) {
+			return declared.type();
+		}
+		ValueType first = this.types[column - 1];
+		return (first != ValueType.NULL) ? undeclared(first) : switch (this.known.apply(column).type().kind()) {
+			case INTEGER -> CatalogType.BIGINT;
+			case DOUBLE -> CatalogType.DOUBLE;
+			case TEXT, JSON, INTERVAL -> CatalogType.VARCHAR;
+			case BINARY, BYTEA -> CatalogType.VARBINARY;
+			default -> CatalogType.OTHER;
+		};
+	}
+
+	/**
+	 * Return PostgreSQL's type, or {@code null} if it has none or the query is verbatim.
+	 */
+	private @Nullable PostgresType postgresType(int column) throws SQLException {
+		CatalogColumn declared = declaration(column);
+		ResultType values = this.known.apply(column);
+		return (values != ResultType.UNKNOWN)
+				? PostgresType.of(type(column), (declared != null) ? declared.typeName() : "", values) : null;
 	}
 
 	@Override
 	public String getColumnTypeName(int column) throws SQLException {
+		PostgresType type = postgresType(column);
+		if (type != null) {
+			return type.typeName(isAutoIncrement(column));
+		}
 		CatalogColumn declared = declaration(column);
 		if (declared != null && !declared.typeName().isEmpty()) {
 			return declared.typeName();
@@ -122,6 +158,9 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 
 	@Override
 	public String getColumnClassName(int column) throws SQLException {
+		if (postgresType(column) == PostgresType.FLOAT4) {
+			return Float.class.getName();
+		}
 		CatalogType type = type(column);
 		return ((type == CatalogType.TIME && this.timesOfDay.test(column)) ? Time.class : type.javaType()).getName();
 	}

@@ -16,6 +16,7 @@ import java.util.UUID;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
@@ -87,6 +88,15 @@ final class TypedValues {
 		Object value = (type == LocalDate.class) ? local.toLocalDate()
 				: (type == LocalTime.class) ? local.toLocalTime() : local;
 		return isLocal(type) ? type.cast(value) : null;
+	}
+
+	/**
+	 * Return a double as a {@link Float} if its column has single precision.
+	 */
+	static Number floating(double value, ResultType known) {
+		float single = (float) value;
+		boolean inRange = Float.isInfinite(single) == Double.isInfinite(value) && (single == 0) == (value == 0);
+		return (inRange && PostgresType.isSinglePrecision(known)) ? (Number) single : (Number) value;
 	}
 
 	/**

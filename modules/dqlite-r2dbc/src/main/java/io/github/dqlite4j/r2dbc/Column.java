@@ -9,6 +9,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.util.Locale;
+import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
 import io.r2dbc.spi.ColumnMetadata;
@@ -24,12 +25,12 @@ record Column(String name, Type type, int precision, int scale, boolean nullable
 
 	private static final Type UNKNOWN = new Unknown();
 
+	private static final Set<String> READ_AS_TEXT = Set.of("json", "jsonb", "interval", "inet", "cidr");
+
 	static Column of(ResultSetMetaData metadata, int number) throws SQLException {
 		return new Column(metadata.getColumnLabel(number),
-				(metadata.getColumnType(number) == Types.ARRAY) ? array(metadata.getColumnTypeName(number))
-						: type(metadata.getColumnType(number)),
-				metadata.getPrecision(number), metadata.getScale(number),
-				metadata.isNullable(number) == ResultSetMetaData.columnNullable);
+				type(metadata.getColumnType(number), metadata.getColumnTypeName(number)), metadata.getPrecision(number),
+				metadata.getScale(number), metadata.isNullable(number) == ResultSetMetaData.columnNullable);
 	}
 
 	/**
@@ -46,13 +47,15 @@ record Column(String name, Type type, int precision, int scale, boolean nullable
 		});
 	}
 
-	private static Type type(int jdbcType) {
+	private static Type type(int jdbcType, String name) {
 		return switch (jdbcType) {
+			case Types.ARRAY -> array(name);
 			case Types.BIT, Types.BOOLEAN -> R2dbcType.BOOLEAN;
 			case Types.TINYINT -> R2dbcType.TINYINT;
 			case Types.SMALLINT -> R2dbcType.SMALLINT;
 			case Types.INTEGER -> R2dbcType.INTEGER;
 			case Types.BIGINT -> R2dbcType.BIGINT;
+			case Types.REAL -> R2dbcType.REAL;
 			case Types.FLOAT -> R2dbcType.FLOAT;
 			case Types.DOUBLE -> R2dbcType.DOUBLE;
 			case Types.NUMERIC -> R2dbcType.NUMERIC;
@@ -60,16 +63,18 @@ record Column(String name, Type type, int precision, int scale, boolean nullable
 			case Types.DATE -> R2dbcType.DATE;
 			case Types.TIME -> R2dbcType.TIME;
 			case Types.TIME_WITH_TIMEZONE -> R2dbcType.TIME_WITH_TIME_ZONE;
-			case Types.TIMESTAMP -> R2dbcType.TIMESTAMP;
+			case Types.TIMESTAMP ->
+				name.equals("timestamptz") ? R2dbcType.TIMESTAMP_WITH_TIME_ZONE : R2dbcType.TIMESTAMP;
 			case Types.TIMESTAMP_WITH_TIMEZONE -> R2dbcType.TIMESTAMP_WITH_TIME_ZONE;
 			case Types.CHAR -> R2dbcType.CHAR;
 			case Types.NCHAR -> R2dbcType.NCHAR;
 			case Types.VARCHAR -> R2dbcType.VARCHAR;
 			case Types.NVARCHAR -> R2dbcType.NVARCHAR;
 			case Types.LONGVARCHAR -> R2dbcType.CLOB;
-			case Types.BINARY -> R2dbcType.BINARY;
+			case Types.BINARY -> name.equals("bytea") ? R2dbcType.VARBINARY : R2dbcType.BINARY;
 			case Types.VARBINARY -> R2dbcType.VARBINARY;
 			case Types.LONGVARBINARY, Types.BLOB -> R2dbcType.BLOB;
+			case Types.OTHER -> READ_AS_TEXT.contains(name) ? R2dbcType.VARCHAR : UNKNOWN;
 			default -> UNKNOWN;
 		};
 	}

@@ -116,7 +116,7 @@ class CallTests {
 				"Z-1 ab", "f first", "job7 ab", "y first");
 		assertThat(shop.query("SELECT tag_name, message FROM dolt_tags")).containsExactly("two main");
 		assertThat(shop.query("SELECT dolt_hashof('HEAD^0') = dolt_hashof('HEAD'), dolt_hashof(NULL)"))
-			.containsExactly("1 null");
+			.containsExactly("t null");
 		assertThat(shop.query("SELECT a FROM t AS OF dolt_hashof('y') WHERE id = 1")).containsExactly("1");
 		assertThat(shop.query("SELECT a FROM t AS OF '2100-03-01' WHERE id = 1")).containsExactly("7");
 	}
@@ -144,7 +144,7 @@ class CallTests {
 		Shop shop = Shop.create(node);
 		shop.commit("UPDATE t SET a = 7 WHERE id = 1");
 		shop.run("CALL dolt_branch(Feature)", "SELECT dolt_tag(`v1`, Feature)");
-		assertThat(shop.query("SELECT dolt_hashof(Feature) = dolt_hashof(v1)")).containsExactly("1");
+		assertThat(shop.query("SELECT dolt_hashof(Feature) = dolt_hashof(v1)")).containsExactly("t");
 		assertThat(shop.query("SELECT from_a, to_a FROM dolt_diff('HEAD~1', HEAD, t)")).containsExactly("1 7");
 	}
 
@@ -161,7 +161,7 @@ class CallTests {
 		}
 		assertThat(shop.query("SELECT id, message FROM release JOIN dolt_log ON hash = commit_hash"))
 			.containsExactly("5 r");
-		assertThat(shop.query("SELECT dolt_commit('-Am', 's') IS NOT NULL, 2")).containsExactly("1 2");
+		assertThat(shop.query("SELECT dolt_commit('-Am', 's') IS NOT NULL, 2")).containsExactly("t 2");
 		assertThat(shop.query("SELECT message FROM dolt_log LIMIT 2")).containsExactly("s", "r");
 		shop.assertRefused("INSERT INTO release SELECT 5, dolt_tag('v1')", "[dolt_tag] were executed", "UNIQUE");
 		assertThat(shop.query("SELECT 1 + dolt_checkout('f')")).containsExactly("1");

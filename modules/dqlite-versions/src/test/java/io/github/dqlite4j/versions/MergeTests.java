@@ -306,9 +306,9 @@ class MergeTests {
 		run(this.branch, "UPDATE person SET name = 'Zoe' WHERE id = 1", "CALL dolt_commit('-am', 'name')");
 		run(this.main, "INSERT INTO pet VALUES ('Rex')", "CALL dolt_add('pet', 'person')",
 				"UPDATE person SET name = 'Bo' WHERE id = 2", "CALL dolt_merge('branch1')");
-		assertThat(query(this.main, "SELECT * FROM dolt_status")).containsExactly("pet 1 modified");
+		assertThat(query(this.main, "SELECT * FROM dolt_status")).containsExactly("pet t modified");
 		run(this.main, "UPDATE person SET name = 'Di' WHERE id = 3", "CALL dolt_commit('-m', 'pet')");
-		assertThat(query(this.main, "SELECT * FROM dolt_status")).containsExactly("person 0 modified");
+		assertThat(query(this.main, "SELECT * FROM dolt_status")).containsExactly("person f modified");
 	}
 
 	@Test

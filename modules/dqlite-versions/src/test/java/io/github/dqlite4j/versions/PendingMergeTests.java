@@ -37,7 +37,7 @@ class PendingMergeTests {
 	@Test
 	void conflictIsResolvedAsInDolt() throws SQLException {
 		Shop shop = withConflict("UPDATE t SET a = 5 WHERE id = 1", "UPDATE t SET a = 6, b = 'f'");
-		assertThat(query(node.connect(""), "SELECT * FROM dolt_status")).containsExactly("t 0 conflict");
+		assertThat(query(node.connect(""), "SELECT * FROM dolt_status")).containsExactly("t f conflict");
 		shop.run("UPDATE t SET a = 7 WHERE id = 1");
 		shop.assertRefused("CALL dolt_commit('-am', 'x')", "has open conflicts in t");
 		shop.assertRefused("UPDATE dolt_conflicts_t SET their_a = 0", "only the columns our_");
@@ -45,7 +45,7 @@ class PendingMergeTests {
 		shop.assertRefused("INSERT INTO dolt_conflicts_t (our_id) VALUES (2)", "only the columns our_");
 		shop.run("DELETE FROM dolt_conflicts_t");
 		assertThat(shop.query("SELECT * FROM dolt_conflicts")).isEmpty();
-		assertThat(shop.query("SELECT is_merging, unmerged_tables FROM dolt_merge_status")).containsExactly("1 null");
+		assertThat(shop.query("SELECT is_merging, unmerged_tables FROM dolt_merge_status")).containsExactly("t null");
 		shop.run("CALL dolt_commit('-am', 'x')");
 		assertThat(shop.rows()).containsExactly("1 7 f", "2 6 f");
 		assertThat(shop.versions().resolve("HEAD").message()).isEqualTo("x");
@@ -182,7 +182,7 @@ class PendingMergeTests {
 		shop.commitOnBranch("UPDATE t SET a = 6");
 		String merge = "CALL dolt_merge('f', '--no-ff', '--no-commit')";
 		shop.run(merge);
-		assertThat(shop.query("SELECT * FROM dolt_status")).containsExactly("t 1 modified", "u 1 new table");
+		assertThat(shop.query("SELECT * FROM dolt_status")).containsExactly("t t modified", "u t new table");
 		shop.assertRefused(merge, "not committed yet");
 		shop.run("CALL dolt_merge('--abort')");
 		assertThat(shop.rows()).containsExactly("1 1 one", "2 2 two");

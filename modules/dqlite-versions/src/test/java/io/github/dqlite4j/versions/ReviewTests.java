@@ -78,7 +78,7 @@ class ReviewTests {
 		assertThat(shop.query("SELECT from_a, to_a, to_b FROM dolt_diff('WORKING', 'f', 't') ORDER BY to_id"))
 			.containsExactly("7 1 one", "null 2 two");
 		shop.main().commit();
-		assertThat(shop.query("SELECT * FROM dolt_status")).containsExactly("t 0 modified", "u 1 new table");
+		assertThat(shop.query("SELECT * FROM dolt_status")).containsExactly("t f modified", "u t new table");
 		assertThat(shop.query("SELECT count(*) FROM dolt_commits")).containsExactly("2");
 	}
 
@@ -89,12 +89,12 @@ class ReviewTests {
 		shop.commit("UPDATE t SET a = 5");
 		shop.run("CALL dolt_merge('f', '-m', 'merge')", "DROP TABLE t", "DROP TABLE empty");
 		String diff = "SELECT coalesce(message, commit_hash), table_name, data_change, schema_change FROM dolt_diff";
-		assertThat(shop.query(diff)).startsWith("WORKING empty 0 1", "WORKING t 1 1");
+		assertThat(shop.query(diff)).startsWith("WORKING empty f t", "WORKING t t t");
 		shop.run("CALL dolt_commit('-am', 'drop')", "CREATE TABLE filled AS SELECT 1 AS y", "CREATE TABLE bare (y)",
 				"CREATE VIEW v AS SELECT 1", "DELETE FROM x", "CALL dolt_add('x')");
-		assertThat(shop.query(diff)).containsExactly("WORKING bare 0 1", "WORKING filled 1 1", "WORKING v 0 1",
-				"STAGED x 1 0", "drop empty 0 1", "drop t 1 1", "merge x 1 0", "UPDATE t SET a = 5 t 1 0",
-				"UPDATE x SET y = 2 x 1 0", "first empty 0 1", "first t 1 1", "first x 1 1");
+		assertThat(shop.query(diff)).containsExactly("WORKING bare f t", "WORKING filled t t", "WORKING v f t",
+				"STAGED x t f", "drop empty f t", "drop t t t", "merge x t f", "UPDATE t SET a = 5 t t f",
+				"UPDATE x SET y = 2 x t f", "first empty f t", "first t t t", "first x t t");
 	}
 
 	@Test
@@ -105,8 +105,8 @@ class ReviewTests {
 		assertThat(shop.query("SELECT to_id, to_commit, diff_type FROM dolt_diff_u"))
 			.containsExactly("7 WORKING added");
 		assertThat(shop.query("SELECT to_commit = 'WORKING', from_c, to_c FROM dolt_diff_t WHERE id = 1"))
-			.containsExactlyInAnyOrder("1 null 2026-01-02", "0 null null");
-		assertThat(shop.query("SELECT * FROM dolt_status")).containsExactly("t 0 modified", "u 0 new table");
+			.containsExactlyInAnyOrder("t null 2026-01-02", "f null null");
+		assertThat(shop.query("SELECT * FROM dolt_status")).containsExactly("t f modified", "u f new table");
 	}
 
 	@Test
@@ -124,7 +124,7 @@ class ReviewTests {
 		assertThat(query(shop.f(), "SELECT * FROM dolt_preview_merge_conflicts_summary('main', 'f')"))
 			.containsExactly("t 1 0 0");
 		assertThat(shop.rows()).containsExactly("1 5 main", "2 2 uncommitted");
-		assertThat(shop.query("SELECT * FROM dolt_status")).containsExactly("t 0 modified");
+		assertThat(shop.query("SELECT * FROM dolt_status")).containsExactly("t f modified");
 		shop.commitOnBranch("CREATE TABLE u (x INTEGER)");
 		shop.commit("CREATE TABLE u (x TEXT)");
 		assertThat(shop.query("SELECT * FROM dolt_preview_merge_conflicts_summary('HEAD', 'f')"))
@@ -197,8 +197,8 @@ class ReviewTests {
 		assertThat(shop.versions().resolve("HEAD").message()).isEqualTo("first");
 		assertThat(shop.query("SELECT id, a, c, x FROM t, u JOIN (SELECT count(*) FROM other)"))
 			.containsExactly("1 5 one 1");
-		assertThat(shop.query("SELECT * FROM dolt_status")).containsExactly("other 0 modified", "t 1 modified",
-				"u 1 new table");
+		assertThat(shop.query("SELECT * FROM dolt_status")).containsExactly("other f modified", "t t modified",
+				"u t new table");
 		shop.run("CALL dolt_commit('-m', 'all in one')");
 		assertThat(shop.query("SELECT * FROM t AS OF 'HEAD~1' ORDER BY id")).containsExactly("1 1 one", "2 2 two");
 		assertThat(shop.query("SELECT * FROM t AS OF 'HEAD'")).containsExactly("1 5 one");

@@ -297,7 +297,7 @@ class SqlTests {
 						.hasSameClassAs(rows.getObject("to_" + column));
 				}
 			}
-			assertThat(rows.getMetaData().getColumnTypeName(2)).isEqualTo("DECIMAL");
+			assertThat(rows.getMetaData().getColumnTypeName(2)).isEqualTo("numeric");
 		}
 	}
 
@@ -402,7 +402,7 @@ class SqlTests {
 	@Test
 	void letterCaseOfATableCanChange() throws SQLException {
 		run(this.connection, "ALTER TABLE person RENAME TO other", "ALTER TABLE other RENAME TO Person");
-		assertThat(query(this.connection, "SELECT * FROM dolt_status")).containsExactly("Person 0 modified");
+		assertThat(query(this.connection, "SELECT * FROM dolt_status")).containsExactly("Person f modified");
 		run(this.connection, "CALL dolt_commit('-am', 'second')", "UPDATE person SET name = 'Bob'");
 		assertThat(query(this.connection, "SELECT name FROM person AS OF 'HEAD~1'")).containsExactly("Ada");
 	}
@@ -465,10 +465,10 @@ class SqlTests {
 				"CALL dolt_commit('-Am', 'second')", "UPDATE person SET name = 'Bob'", "INSERT INTO pet VALUES ('Rex')",
 				"CREATE TABLE new (id INTEGER)", "CALL dolt_add('.')", "CALL dolt_reset('pet')",
 				"CALL dolt_checkout('Person')");
-		assertThat(query(this.connection, "SELECT * FROM dolt_status")).containsExactly("new 1 new table",
-				"pet 0 modified");
+		assertThat(query(this.connection, "SELECT * FROM dolt_status")).containsExactly("new t new table",
+				"pet f modified");
 		run(this.connection, "DROP TABLE person", "CALL dolt_checkout('person')", "CALL dolt_clean('NEW')");
-		assertThat(query(this.connection, "SELECT * FROM dolt_status")).containsExactly("pet 0 modified");
+		assertThat(query(this.connection, "SELECT * FROM dolt_status")).containsExactly("pet f modified");
 		assertThat(query(this.connection, "SELECT name FROM person UNION ALL SELECT name FROM pet"))
 			.containsExactly("Ada", "Rex");
 		assertRejected("CALL dolt_reset('HEAD~1')", "use the option --hard");

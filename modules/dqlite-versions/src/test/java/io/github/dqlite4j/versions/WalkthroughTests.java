@@ -47,8 +47,8 @@ class WalkthroughTests {
 				insert into employees values (0, 'Sehn', 'Tim'), (1, 'Hendriks', 'Brian'), (2, 'Son','Aaron'),
 				(3, 'Fitzgerald', 'Brian')""", "insert into teams values (0, 'Engineering'), (1, 'Sales')", """
 				insert into employees_teams(employee_id, team_id) values (0,0), (1,0), (2,0), (0,1), (3,1)""");
-		assertThat(query(connection, "select * from dolt_status")).containsExactly("employees 0 modified",
-				"employees_teams 0 modified", "teams 0 modified");
+		assertThat(query(connection, "select * from dolt_status")).containsExactly("employees f modified",
+				"employees_teams f modified", "teams f modified");
 		assertThat(query(connection, """
 				select to_id, to_last_name, from_id, diff_type from dolt_diff_employees
 				where to_commit = 'WORKING' order by 1""")).containsExactly("0 Sehn null added",
@@ -60,7 +60,7 @@ class WalkthroughTests {
 				"teams Populated tables with data");
 
 		run(connection, "drop table employees_teams");
-		assertThat(query(connection, "select * from dolt_status")).containsExactly("employees_teams 0 deleted");
+		assertThat(query(connection, "select * from dolt_status")).containsExactly("employees_teams f deleted");
 		run(connection, "call dolt_reset('--hard')");
 		assertThat(query(connection, "select team_id, employee_id from employees_teams order by 1, 2"))
 			.containsExactly("0 0", "0 1", "0 2", "1 0", "1 3");

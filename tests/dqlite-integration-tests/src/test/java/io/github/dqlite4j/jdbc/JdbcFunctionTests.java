@@ -208,7 +208,7 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 	@Test
 	void currentTimestampCanBeADefault() throws SQLException {
 		execute("create table t (a, b text default {fn current_timestamp})", "insert into t (a) values (1)");
-		assertThat(query("select b = datetime(b) from t")).isEqualTo(true);
+		assertThat(query("select b = datetime(b) || '' from t")).isEqualTo(true);
 	}
 
 	@Test
@@ -242,7 +242,7 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 	@ParameterizedTest
 	@MethodSource("literals")
 	void literalEqualsTheParameter(Call literal) throws SQLException {
-		assertThat(prepared("select " + literal.text() + " = ?", literal.expected())).isEqualTo("1");
+		assertThat(prepared("select " + literal.text() + " = ?", literal.expected())).isEqualTo("t");
 	}
 
 	@Test

@@ -59,13 +59,13 @@ class ResultSetMetadataTests extends AbstractMetadataTests {
 
 	@Test
 	void emptyResultHasTheDeclaredColumns() throws SQLException {
-		assertThat(describe("select * from author")).containsExactly("Author.id INTEGER=-5(19,0) auto",
-				"Author.name varchar=12(80,0)", "Author.born date=91(10,0) null", "Author.rich bool=16(1,0) null",
-				"Author.fee decimal=3(8,2) null", "Author.photo BLOB=2004(1000000000,0) null",
+		assertThat(describe("select * from author")).containsExactly("Author.id bigserial=-5(19,0) auto",
+				"Author.name varchar=12(80,0)", "Author.born date=91(10,0) null", "Author.rich bool=-7(1,0) null",
+				"Author.fee numeric=2(8,2) null", "Author.photo bytea=-2(1000000000,0) null",
 				"Author.more ANY=1111(1000000000,0) null");
-		assertThat(describe("select * from book")).containsExactly("book.isbn TEXT=12(1000000000,0)",
-				"book.author INT=4(10,0) null", "book.price double=8(15,0) null", "book.seen timestamp=93(26,9) null",
-				"book.size INT=4(10,0) null read-only");
+		assertThat(describe("select * from book")).containsExactly("book.isbn text=12(1000000000,0)",
+				"book.author int4=4(10,0) null", "book.price float8=8(15,0) null", "book.seen timestamp=93(26,9) null",
+				"book.size int4=4(10,0) null read-only");
 	}
 
 	/**
@@ -109,19 +109,19 @@ class ResultSetMetadataTests extends AbstractMetadataTests {
 					select distinct "a"."name" as x from main.Author as a           | Author.x varchar
 					select name from author union select 'x' where 0                   | Author.name varchar
 					select name + 1 as n from author                                | .n NULL
-					select 'name' from author                                       | .?column? NULL
-					select name isnull from author                                  | .?column? BOOLEAN
-					select name is distinct from 'x' as d from author               | .d BOOLEAN
-					select isbn from author left join book on author.id = book.author where 0 | book.isbn TEXT
-					select b.isbn from author natural join (select 1) x join book b on 1 | book.isbn TEXT
-					select isbn from author join (select 1) x join book b on 1      | book.isbn TEXT
-					select author from book                                         | book.author INT
-					with author as (select 1.5 as name) select name from author where 0 | .name NUMERIC
+					select 'name' from author                                       | .?column? text
+					select name isnull from author                                  | .?column? bool
+					select name is distinct from 'x' as d from author               | .d bool
+					select isbn from author left join book on author.id = book.author where 0 | book.isbn text
+					select b.isbn from author natural join (select 1) x join book b on 1 | book.isbn text
+					select isbn from author join (select 1) x join book b on 1      | book.isbn text
+					select author from book                                         | book.author int4
+					with author as (select 1.5 as name) select name from author where 0 | .name numeric
 					with x(y) as (select 1), z as materialized (select 2) select author.name from author, x | Author.name varchar
 					select "the name" from names                                    | Author.the name varchar
-					select [Größe, M] from `Bücher & mehr` where 0        | Bücher & mehr.Größe, m smallint
-					select a from scratch                                           | scratch.a TEXT
-					select a from temp.scratch                                      | scratch.a TEXT
+					select [Größe, M] from `Bücher & mehr` where 0        | Bücher & mehr.Größe, M int2
+					select a from scratch                                           | scratch.a text
+					select a from temp.scratch                                      | scratch.a text
 					select author.value from json_each('[]') author where 0         | .value NULL
 					select value from json_each('[]')                               | .value NULL
 					""")
@@ -134,31 +134,38 @@ class ResultSetMetadataTests extends AbstractMetadataTests {
 		assertThat(describe("select b.*, a.id from author a join book b on b.author = a.id")).hasSize(6)
 			.first()
 			.asString()
-			.startsWith("book.isbn TEXT");
+			.startsWith("book.isbn text");
 		execute("create table x (id int, a text)", "create table y (id int not null, b real)");
 		assertThat(describe("select * from x join y using (id)")).extracting((column) -> column.split("=")[0])
-			.containsExactly("x.id INT", "x.a TEXT", "y.b REAL");
+			.containsExactly("x.id int4", "x.a text", "y.b float4");
 		assertThat(describe("select * from x natural left join y")).extracting((column) -> column.split("=")[0])
-			.containsExactly("x.id INT", "x.a TEXT", "y.b REAL");
+			.containsExactly("x.id int4", "x.a text", "y.b float4");
 	}
 
 	@Test
 	void valueOfAnotherTypeDeterminesTheType() throws SQLException {
 		execute("/* verbatim */ insert into book (isbn, author, price, seen) values ('x', null, 'cheap', 17)");
-		assertThat(describe("select author, price, seen from book")).containsExactly("book.author INT=4(10,0) null",
-				"book.price TEXT=12(0,0) null", "book.seen INTEGER=-5(19,0) null");
+		assertThat(describe("select author, price, seen from book")).containsExactly("book.author int4=4(10,0) null",
+				"book.price text=12(0,0) null", "book.seen int8=-5(19,0) null");
 	}
 
 	@Test
 	void expressionHasItsOwnTypeOrThatOfItsFirstValue() throws SQLException {
 		assertThat(describe("select 1 + 1 as a, 1.5 as b, 'x' as c, x'00' as d, null as e")).containsExactly(
-				".a INTEGER=4(10,0)", ".b NUMERIC=2(0,1)", ".c TEXT=12(0,0)", ".d BLOB=-3(0,0)", ".e NULL=0(0,0)");
+				".a int4=4(10,0)", ".b numeric=2(0,1)", ".c text=12(0,0)", ".d bytea=-2(0,0)", ".e NULL=0(0,0)");
+	}
+
+	@Test
+	void verbatimQueryHasTheDeclaredTypes() throws SQLException {
+		assertThat(describe("/* verbatim */ select rich, fee, photo from author")).containsExactly(
+				"Author.rich bool=16(1,0) null", "Author.fee decimal=3(8,2) null",
+				"Author.photo BLOB=2004(1000000000,0) null");
 	}
 
 	@Test
 	void describesReturningClauses() throws SQLException {
 		assertThat(describe("insert into author (name) values ('x') returning id, name as n, 1 as one"))
-			.containsExactly("Author.id INTEGER=-5(19,0) auto", "Author.n varchar=12(80,0)", ".one INTEGER=4(10,0)");
+			.containsExactly("Author.id bigserial=-5(19,0) auto", "Author.n varchar=12(80,0)", ".one int4=4(10,0)");
 		assertThat(describe("update author as a set name = 'y' returning name")).first()
 			.asString()
 			.startsWith("Author.name varchar");
@@ -189,7 +196,7 @@ class ResultSetMetadataTests extends AbstractMetadataTests {
 		try (Statement statement = this.connection.createStatement();
 				ResultSet rows = statement.executeQuery("select i from n")) {
 			assertThat(rows.next()).isTrue();
-			assertThat(describe(rows.getMetaData())).containsExactly("n.i INTEGER=4(10,0)");
+			assertThat(describe(rows.getMetaData())).containsExactly("n.i int4=4(10,0)");
 			assertThat(((DqliteResultSet) rows).isReceived()).isFalse();
 			int count = 1;
 			while (rows.next()) {
@@ -207,7 +214,7 @@ class ResultSetMetadataTests extends AbstractMetadataTests {
 			other.execute("alter table author add column quotes int");
 			other.getConnection().close();
 		}
-		assertThat(describe("select * from author")).hasSize(8).last().asString().startsWith("Author.quotes INT");
+		assertThat(describe("select * from author")).hasSize(8).last().asString().startsWith("Author.quotes int4");
 	}
 
 	@Test

@@ -172,7 +172,7 @@ class SchemaChangeTests extends AbstractMetadataTests {
 	@Test
 	void returnsTheNewTypes() throws SQLException {
 		change("drop table t; create table t (a int, b int)");
-		assertThat(types("select a, b from t")).containsExactly("INT", "INT");
+		assertThat(types("select a, b from t")).containsExactly("int4", "int4");
 		change("drop table t; create table t (a int, b varchar(10)); insert into t values (1, 'x')");
 		assertThat(types("select a, b from t")).containsExactly("INT", "varchar");
 		assertThat(types("select b, a from t")).containsExactly("varchar", "INT");

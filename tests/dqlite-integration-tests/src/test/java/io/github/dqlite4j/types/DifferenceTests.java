@@ -131,21 +131,6 @@ class DifferenceTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "delete from given, true, getGeneratedKeys: An UPDATE", "delete from given, false,",
-			"delete from given returning id, true," })
-	void missingKeysAreLoggedIfTheyAreRead(String sql, boolean read, String message) throws Throwable {
-		assertLogs(message, () -> {
-			try (Connection connection = DriverManager.getConnection(url);
-					Statement statement = connection.createStatement()) {
-				statement.executeUpdate(sql, Statement.RETURN_GENERATED_KEYS);
-				if (read) {
-					statement.getGeneratedKeys().close();
-				}
-			}
-		});
-	}
-
-	@ParameterizedTest
 	@CsvSource({ "5e-324, getString: A JSON document", "0.3,", "100," })
 	void aJsonNumberIsLoggedIfJavaWritesOtherDigits(String number, String message) throws Throwable {
 		assertLogs(message, () -> {

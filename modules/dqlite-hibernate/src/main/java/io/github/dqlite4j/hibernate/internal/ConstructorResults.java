@@ -1,11 +1,10 @@
 package io.github.dqlite4j.hibernate.internal;
 
 import java.lang.invoke.MethodType;
-import java.sql.Blob;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -33,17 +32,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lets a {@code @ConstructorResult} that was written for PostgreSQL find its constructor.
  * <p>
- * A native query reads a serial key as a {@code Long}, a {@code REAL} as a {@code Double}
- * and a {@code BLOB} as a {@code Blob}, and programs rely on that. So a column only gets
- * PostgreSQL's class where all constructors ask for it.
+ * The keys of older tables have 64 bits whatever was declared, so a native query reads
+ * them as a {@code Long}. A column gets a narrower class where all constructors ask for
+ * it.
  */
 public final class ConstructorResults implements Integrator {
 
-	/**
-	 * PostgreSQL's classes, with those that stand for them here.
-	 */
-	private static final Map<Class<?>, Class<?>> CLASSES = Map.of(Integer.class, Long.class, Short.class, Long.class,
-			Float.class, Double.class, byte[].class, Blob.class);
+	private static final Set<Class<?>> NARROWER = Set.of(Integer.class, Short.class);
 
 	@Override
 	public void integrate(Metadata metadata, BootstrapContext bootstrap, SessionFactoryImplementor factory) {
@@ -150,8 +145,10 @@ public final class ConstructorResults implements Integrator {
 					.returnType())
 				.distinct()
 				.toList();
-			return (explicit == null && wanted.size() == 1 && CLASSES.get(wanted.get(0)) == usual.getJavaType())
-					? (BasicType<J>) Objects.requireNonNull(types.getBasicTypeForJavaType(wanted.get(0))) : usual;
+			return (explicit == null && wanted.size() == 1 && NARROWER.contains(wanted.get(0))
+					&& usual.getJavaType() == Long.class)
+							? (BasicType<J>) Objects.requireNonNull(types.getBasicTypeForJavaType(wanted.get(0)))
+							: usual;
 		}
 
 	}

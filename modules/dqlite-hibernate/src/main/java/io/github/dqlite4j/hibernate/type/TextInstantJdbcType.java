@@ -11,6 +11,7 @@ import org.hibernate.query.sqm.CastType;
 import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.WrapperOptions;
 import org.hibernate.type.descriptor.java.JavaType;
+import org.hibernate.type.spi.TypeConfiguration;
 
 /**
  * Instants, stored in UTC as {@code yyyy-MM-dd HH:mm:ss.fffffffffZ}.
@@ -32,6 +33,14 @@ public final class TextInstantJdbcType extends DqliteTemporalJdbcType<OffsetDate
 	@Override
 	public int getDefaultSqlTypeCode() {
 		return SqlTypes.TIMESTAMP_UTC;
+	}
+
+	/**
+	 * A native query returns an {@code Instant}, as on PostgreSQL.
+	 */
+	@Override
+	public JavaType<?> getRecommendedJavaType(Integer precision, Integer scale, TypeConfiguration typeConfiguration) {
+		return typeConfiguration.getJavaTypeRegistry().resolveDescriptor(Instant.class);
 	}
 
 	@Override

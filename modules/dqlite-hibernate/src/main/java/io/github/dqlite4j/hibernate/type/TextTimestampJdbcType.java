@@ -8,6 +8,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 
+import io.github.dqlite4j.jdbc.DqliteResultSet;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import jakarta.persistence.TemporalType;
 import org.hibernate.type.descriptor.WrapperOptions;
@@ -49,8 +50,8 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 	 */
 	@Override
 	protected @Nullable LocalDateTime get(ResultSet resultSet, int index, WrapperOptions options) throws SQLException {
-		String text = resultSet.getString(index);
-		if (text != null && text.endsWith("Z")) {
+		if (resultSet.unwrap(DqliteResultSet.class).getStoredValue(index) instanceof String text
+				&& text.endsWith("Z")) {
 			OffsetDateTime moment = resultSet.getObject(index, OffsetDateTime.class);
 			return moment.atZoneSameInstant(zone(options)).toLocalDateTime();
 		}

@@ -27,8 +27,8 @@ final class SpreadsheetPrinter implements ResultPrinter {
 	/**
 	 * A spreadsheet keeps 15 digits of a number.
 	 */
-	private static final Pattern NUMBER_OR_TIME = Pattern
-		.compile("-?(\\d{1,15}|(?=.{3,16}$)\\d+\\.\\d+)|\\d{4}-\\d\\d-\\d\\d( [\\d:.]+Z?)?|\\d\\d:[\\d:.]+");
+	private static final Pattern NUMBER_OR_TIME = Pattern.compile(
+			"-?(\\d{1,15}|(?=.{3,16}$)\\d+\\.\\d+)|\\d{4}-\\d\\d-\\d\\d( [\\d:.]+(Z|[-+][\\d:]+)?)?|\\d\\d:[\\d:.]+");
 
 	@Override
 	public long print(ResultSet rows, SqlSettings settings, PrintWriter out) throws SQLException {

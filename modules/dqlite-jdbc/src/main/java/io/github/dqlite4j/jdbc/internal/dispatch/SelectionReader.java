@@ -72,6 +72,9 @@ final class SelectionReader {
 			case BOOLEAN -> results.getBoolean(column) ? "t" : "f";
 			case DECIMAL -> results.getBigDecimal(column).toPlainString();
 			case UUID -> results.getObject(column, UUID.class).toString();
+			// a real must keep the digits by which its row is found
+			case DOUBLE ->
+				(value instanceof Float) ? Double.toString(results.getDouble(column)) : results.getString(column);
 			case UNKNOWN -> (value instanceof Number) ? value : results.getString(column);
 			default -> results.getString(column);
 		};

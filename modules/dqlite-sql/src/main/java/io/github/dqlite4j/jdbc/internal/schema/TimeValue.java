@@ -84,7 +84,11 @@ public record TimeValue(Object value) {
 	 */
 	public static String inLocalZone(String text) {
 		try {
-			ZonedDateTime time = TemporalText.parse(text).offsetDateTime().atZoneSameInstant(ZoneId.systemDefault());
+			TemporalText.Parts parts = TemporalText.parse(text);
+			// verbatim SQL stores a bound local time as it is; other texts are in UTC
+			Instant instant = (parts.offset() == null && text.length() == TIMESTAMP_LENGTH)
+					? Zones.instant(parts.dateTime(), ZoneId.systemDefault()) : parts.offsetDateTime().toInstant();
+			ZonedDateTime time = instant.atZone(ZoneId.systemDefault());
 			return withoutZeros(TemporalText.of(time.toLocalDateTime())) + OFFSET.format(time);
 		}
 		catch (DateTimeException ex) {
