@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.syntax.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -18,8 +19,16 @@ import org.jspecify.annotations.Nullable;
  * @param declared the type as it is written
  * @param labels those of its enum; none for other types
  * @param collation its clause COLLATE after a space, or an empty text
+ * @param keepsCapitals whether the name of the column has capitals in quotes
  */
-public record StoredType(String declared, List<String> labels, String collation) {
+public record StoredType(String declared, List<String> labels, String collation, boolean keepsCapitals) {
+
+	/**
+	 * Create the type of a column whose name is shown in lower case.
+	 */
+	public StoredType(String declared, List<String> labels, String collation) {
+		this(declared, labels, collation, false);
+	}
 
 	/**
 	 * Return a type without labels and collation.
@@ -40,9 +49,11 @@ public record StoredType(String declared, List<String> labels, String collation)
 				.filter((clause) -> clause.kind() == Constraint.Kind.COLLATE)
 				.map((clause) -> " " + clause.main().text())
 				.collect(Collectors.joining());
-			types.put(column.name(), new StoredType(DeclaredId.typeOf(column, column == rowid),
-					(EnumArrayColumn.name(column) != null) ? EnumArrayColumn.labels(column) : EnumColumn.labels(column),
-					collation));
+			types.put(column.name(),
+					new StoredType(DeclaredId.typeOf(column, column == rowid),
+							(EnumArrayColumn.name(column) != null) ? EnumArrayColumn.labels(column)
+									: EnumColumn.labels(column),
+							collation, !column.identifier().label().equals(ColumnLabels.folded(column.name()))));
 		}
 		return types;
 	}
@@ -60,7 +71,16 @@ public record StoredType(String declared, List<String> labels, String collation)
 	public StoredType widenedBy(@Nullable StoredType other) {
 		boolean wider = other != null && other.declared.equals(this.declared)
 				&& other.labels.stream().filter(this.labels::contains).toList().equals(this.labels);
-		return (other != null && wider) ? new StoredType(this.declared, other.labels, this.collation) : this;
+		return (other != null && wider)
+				? new StoredType(this.declared, other.labels, this.collation, this.keepsCapitals) : this;
+	}
+
+	/**
+	 * Return the label for a copy of this column, such as {@code to_userid} for
+	 * {@code to_userId}.
+	 */
+	public String label(String copy) {
+		return this.keepsCapitals ? copy : ColumnLabels.folded(copy);
 	}
 
 	/**

@@ -285,7 +285,7 @@ final class ActionParser {
 			return new TableAction.DropNotNull();
 		}
 		if (this.cursor.skip("RENAME", "TO")) {
-			return new TableAction.Rename(name());
+			return new TableAction.Rename(ColumnLabels.ofName(name(), this.cursor.previous()));
 		}
 		return this.cursor.isAny(Set.of("SET", "RESET", "ADD", "DROP", "RESTART")) ? option() : definition(name, true);
 	}
@@ -359,7 +359,8 @@ final class ActionParser {
 		this.cursor.expect("TO");
 		String newName = name();
 		this.actions.add((constraint || index) ? new TableAction.RenameConstraint(index, name, newName)
-				: new TableAction.OfColumn(name, conditional, new TableAction.Rename(newName)));
+				: new TableAction.OfColumn(name, conditional,
+						new TableAction.Rename(ColumnLabels.ofName(newName, this.cursor.previous()))));
 	}
 
 	private void other() {

@@ -94,7 +94,7 @@ public final class ColumnTypes {
 				(ArrayType.declared(type.declared()) == null) ? type.labels() : List.of());
 		for (Object value : values) {
 			if (value != null && !keeps(affinity, value) || type.declared().equalsIgnoreCase("ANY")) {
-				return StoredType.of("");
+				return new StoredType("", List.of(), "", type.keepsCapitals());
 			}
 			if (value != null && !labels.isEmpty()) {
 				labels.add(value.toString());
@@ -102,7 +102,7 @@ public final class ColumnTypes {
 		}
 		String name = EnumColumn.name(type.declared());
 		return new StoredType((name != null) ? EnumColumn.type(name + " of both sides") : type.declared(),
-				List.copyOf(labels), type.collation());
+				List.copyOf(labels), type.collation(), type.keepsCapitals());
 	}
 
 	/**
@@ -146,9 +146,10 @@ public final class ColumnTypes {
 	}
 
 	private static String declare(Map<String, StoredType> columns, String select) {
-		return StoredRows.declare(
-				columns.entrySet().stream().map((column) -> column.getValue().definition(column.getKey())).toList(),
-				select);
+		return StoredRows.declare(columns.entrySet()
+			.stream()
+			.map((column) -> column.getValue().definition(column.getValue().label(column.getKey())))
+			.toList(), select);
 	}
 
 	/**

@@ -94,6 +94,7 @@ final class HistoryViews {
 			boolean prefixed = name.group(1).equalsIgnoreCase("diff") && item.name() == null;
 			String column = prefixed ? label.substring(label.indexOf('_') + 1) : label;
 			Table.Column now = table.column(column);
+			label = types.getOrDefault(column, StoredType.of("")).label(label);
 			if (now != null && (decimals.test(column) || becameDecimalText(now.type(), images.column(column)))) {
 				columns.add(new HistoryColumn(label, StoredType.of(SqlType.COPIED + WideDecimals.TYPE), null,
 						now.type().leastScale()));
