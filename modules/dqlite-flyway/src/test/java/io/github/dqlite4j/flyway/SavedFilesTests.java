@@ -79,6 +79,19 @@ class SavedFilesTests {
 	}
 
 	@Test
+	void copyWritesTheIdsOfAlways(TestDatabase database) throws SQLException {
+		database.script("V1__dump.sql", """
+				create table t (id integer not null);
+				alter table t alter column id add generated always as identity;
+				COPY t (id) FROM stdin;
+				7
+				\\.
+				alter table only t add constraint t_pkey primary key (id);""");
+		database.flyway().migrate();
+		assertThat(database.query("select id from t")).containsExactly("7");
+	}
+
+	@Test
 	void pragmasDoNotStayInThePool(TestDatabase database) throws SQLException {
 		database.script("V1__off.sql", "pragma foreign_keys = off; pragma case_sensitive_like = on; bad;")
 			.script("V1__off.sql.conf", "executeInTransaction=false");

@@ -22,7 +22,11 @@ import io.github.dqlite4j.tool.cli.CommandFailure;
  */
 record KeyedTable(SourceTable source, List<String> key, List<Reference> references, boolean resolvesConflicts) {
 
-	private static final String COLUMNS = "SELECT lower(name || ' ' || type) FROM pragma_table_info(%s)";
+	/**
+	 * A key of any width may be stored as INTEGER.
+	 */
+	private static final String COLUMNS = "SELECT lower(name || ' ' || iif(pk AND instr(upper(type), 'INT'), 'integer', type))"
+			+ " FROM pragma_table_info(%s)";
 
 	private static final String PRIMARY_KEY = "SELECT name FROM pragma_table_info(%s) WHERE pk ORDER BY pk";
 

@@ -225,9 +225,20 @@ final class Identities {
 
 	/**
 	 * Take the engine's counter from a serial column whose default changes. As in
-	 * PostgreSQL, a sequence of its name stays.
+	 * PostgreSQL, a sequence of its name stays. An identity stays one if it gets a
+	 * sequence, as for the options that the counter lacks.
 	 */
 	static void release(TableAlteration alteration, ColumnDraft column) throws SQLException {
+		DeclaredId id = column.declared();
+		if (id != null && id.isGenerated() && id.generation() != Generation.SERIAL) {
+			alteration.finallyRun((later) -> {
+				ColumnDraft changed = later.draft().find(column.name());
+				if (changed != null && sequenceOf(changed) != null) {
+					changed.declare(id.generation());
+					later.needsNewDefinition();
+				}
+			});
+		}
 		if (column.isIdentity()) {
 			alteration.session()
 				.execute("CREATE SEQUENCE IF NOT EXISTS " + Quoting.name(sequenceName(alteration.name(), column))
