@@ -26,6 +26,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.execution.Action;
 import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.session.TransactionEnds.Outcome;
 import io.github.dqlite4j.jdbc.internal.session.TransactionalSettings.Setting;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.transaction.RowLocks;
@@ -76,7 +77,22 @@ final class KeyChecks {
 		this.runner = runner;
 		this.timing = runner.sessions().settings().add(KeyTiming.AS_DECLARED);
 		this.pending = runner.sessions().settings().add(Pending.NONE);
-		runner.executor().transaction().ends().atEach((outcome) -> this.engineDefers = false);
+		runner.executor().transaction().ends().atEach(this::ended);
+	}
+
+	/**
+	 * A watch that was planned for an outdated schema may have ended the transaction.
+	 */
+	private void ended(Outcome outcome) {
+		this.engineDefers = false;
+		if (outcome != Outcome.COMMITTED && !this.watches.isEmpty()) {
+			forgetKeys();
+		}
+	}
+
+	private void forgetKeys() {
+		this.reached.clear();
+		this.watches.clear();
 	}
 
 	boolean standInForEngine() {
@@ -210,12 +226,15 @@ final class KeyChecks {
 		T result = write.run();
 		List<Orphan> orphans = search.rows(watch.query()).stream().map(watch::orphan).toList();
 		search.run(watch.stop());
+		if (orphans.isEmpty() || ForeignKeyChecks.of(session).areSuspended()) {
+			return result;
+		}
 		for (Orphan orphan : orphans) {
 			if (orphan.restricted() || !this.timing.get().defers(orphan.suspect().key())) {
 				throw new Violation(orphan.suspect().describe(new StoredSchema(session)));
 			}
 		}
-		if (!orphans.isEmpty() && this.runner.translations().hasOldOrphans()) {
+		if (this.runner.translations().hasOldOrphans()) {
 			this.pending.set(new Pending(orphans, this.pending.get()), true);
 		}
 		return result;
@@ -274,8 +293,7 @@ final class KeyChecks {
 		}
 		if (this.generation != this.runner.schemaGeneration()) {
 			this.generation = this.runner.schemaGeneration();
-			this.reached.clear();
-			this.watches.clear();
+			forgetKeys();
 		}
 		ReachedKeys keys = this.reached.get(write);
 		if (keys == null) {
