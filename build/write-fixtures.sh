@@ -95,7 +95,10 @@ else
 	write snapshots stopped $app
 	write snapshots versions versions merged altered migrated rehearsed backup-versions
 	write development development $app ticks versions
-	write log failover gap receipt kill
+	case $release in
+		a30166f2 | 80178aee) write log failover gap receipt kill ;;
+		*) write log failover receipt kill && write log ceilings ceilings kill ;;
+	esac
 	for fixture in pages changes changes-archive waiting-notes; do
 		run LargeDataWriter fixtures/$fixture
 	done

@@ -11,6 +11,7 @@ include 'src/config.h', 'hooks/commits/id_ceilings.h';
 change 'src/config.h', qr/(?=\tstruct memory_budget memory_budget;)/, "\tstruct id_ceilings id_ceilings;\n";
 change 'src/config.c', qr/(?=\treceipts_close\(&c->receipts\);)/, "\tgiven_ids_close(&c->id_ceilings.ids);\n";
 change 'src/server.c', qr/(?=\tdata_rescue_prepare\(d\);)/, "\tid_ceilings_stop(d);\n";
+change 'src/db.c', qr/(?=\ttraces_forget\(&db->rows\.traces)/, "\tid_ceilings_forget(db);\n";
 
 include 'src/leader.h', 'hooks/commits/id_ceilings.h';
 change 'src/leader.h', qr/(?=\tleader_close_cb close_cb; )/, "\tstruct id_client ids;\n";

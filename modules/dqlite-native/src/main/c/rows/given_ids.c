@@ -78,6 +78,19 @@ struct id_counter *given_ids_next(const struct given_ids *ids, const struct id_c
 	return next;
 }
 
+void given_ids_remove(struct given_ids *ids, struct id_counter *counter)
+{
+	pthread_mutex_lock(&ids->mutex);
+	CHECK_LOCK_RULE(10, counter->restarts == 0);
+	struct id_counter **link = &ids->buckets[bucket_of(counter->database, counter->table)];
+	while (*link != counter) {
+		link = &(*link)->next;
+	}
+	*link = counter->next;
+	pthread_mutex_unlock(&ids->mutex);
+	free(counter);
+}
+
 /* Returns NULL if memory is short. */
 static struct counter_change *append(struct counter_changes *changes, struct counter_change change)
 {
@@ -100,7 +113,7 @@ static void clear(struct counter_changes *changes)
 	*changes = (struct counter_changes){ 0 };
 }
 
-/* From here on, the functions that are not hooks need the mutex. This one returns NULL if memory is short. */
+/* Returns NULL if memory is short. The hooks call this and their other helpers under the mutex. */
 static struct counter_change *use_of(struct id_writer *writer, const char *table)
 {
 	for (size_t i = 0; i < writer->uses.count; i++) {

@@ -35,7 +35,7 @@ struct id_ceiling {
 	struct id_counter *next_sent;
 };
 
-/* It lasts as long as its node. */
+/* It lasts at least as long as its database. */
 struct id_counter {
 	struct id_counter *next;
 	int64_t given;     /* under the mutex */
@@ -90,6 +90,9 @@ void given_ids_close(struct given_ids *ids);
 /* These need the mutex. The first returns NULL if memory is short. The second lists all counters, from NULL to NULL. */
 struct id_counter *given_ids_add(struct given_ids *ids, const char *database, const char *table);
 struct id_counter *given_ids_next(const struct given_ids *ids, const struct id_counter *counter);
+
+/* Frees the counter of a database that has no connection. This takes the mutex. */
+void given_ids_remove(struct given_ids *ids, struct id_counter *counter);
 
 /* Watches a connection, and gives it the function dqlite_given_id(table). Returns a code of SQLite. The name must last until the close. */
 int id_writer_open(struct id_writer *writer, struct sqlite3 *db, struct given_ids *ids, const char *database);

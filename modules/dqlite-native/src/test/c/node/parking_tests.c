@@ -335,6 +335,17 @@ NODE_TEST(only_a_brief_transaction_writes_a_counter_beside_parked_ones)
 	succeeds(c);
 }
 
+NODE_TEST(insert_that_waits_and_runs_again_skips_no_id)
+{
+	struct session *b = session(ROW_LOCKS);
+	run(b, "CREATE TABLE s (id INTEGER PRIMARY KEY AUTOINCREMENT, n UNIQUE)");
+	struct session *a = transaction("INSERT INTO s (n) VALUES (9)");
+	send_blocked(b, "INSERT INTO s (n) VALUES (8), (9)", a);
+	run(a, "ROLLBACK");
+	succeeds(b);
+	expect_rows(b, "SELECT * FROM s ORDER BY id", "2,8 3,9");
+}
+
 NODE_TEST(brief_transaction_that_meets_a_row_is_lost)
 {
 	struct session *a = transaction(APPEND(a, "2"));

@@ -8,6 +8,7 @@
 #include "hooks/clients/responses.h"
 #include "hooks/vfs/database_pages.h"
 #include "hooks/vfs/page_counts.h"
+#include "id_ceilings.h"
 #include "src/db.h"
 #include "src/protocol.h"
 #include "src/request.h"
@@ -160,6 +161,9 @@ int database_copy_apply(struct registry *registry, const struct command_copy *co
 		struct page_table table = database_pages_copy(source->vfs, command->source);
 		rv = database_copy_replace(registry, command->target, &table, &to);
 		page_table_resize(&table, 0);
+	}
+	if (rv == SQLITE_OK) {
+		id_ceilings_forget(registry__get(registry, command->target));
 	}
 	sqlite3_close(from);
 	sqlite3_close(to);

@@ -99,13 +99,22 @@ static bool covers_statement(struct id_ceilings *ceilings, const struct id_write
 	return covers;
 }
 
+static bool is_deleted(const struct id_ceilings *ceilings, const char *database)
+{
+	return registry__get(&ceilings->node->registry, database) == NULL;
+}
+
 static void end_round(struct id_ceilings *ceilings, int status)
 {
-	for (struct id_counter *counter = ceilings->sent; counter != NULL; counter = counter->ceiling.next_sent) {
+	while (ceilings->sent != NULL) {
+		struct id_counter *counter = ceilings->sent;
+		ceilings->sent = counter->ceiling.next_sent;
 		counter->ceiling.durable = status == RAFT_OK ? counter->ceiling.sent : counter->ceiling.durable;
 		counter->ceiling.sent = NO_ID;
+		if (!counter->ceiling.is_due && is_deleted(ceilings, counter->database)) {
+			given_ids_remove(&ceilings->ids, counter);
+		}
 	}
-	ceilings->sent = NULL;
 	ceilings->failure = status;
 	proceed_soon(ceilings);
 }
@@ -257,14 +266,30 @@ int id_ceilings_open(struct leader *leader)
 	return ceilings->node != NULL ? id_writer_open(&leader->ids.writer, leader->conn, &ceilings->ids, leader->db->filename) : SQLITE_OK;
 }
 
-/* The row of a deleted database goes with the next entry. */
+void id_ceilings_forget(struct db *db)
+{
+	struct id_ceilings *ceilings = &db->config->id_ceilings;
+	if (ceilings->node == NULL || ceilings->has_stopped) {
+		return;
+	}
+	pthread_mutex_lock(&ceilings->ids.mutex);
+	for (struct id_counter *counter = NULL; (counter = given_ids_next(&ceilings->ids, counter)) != NULL;) {
+		if (strcmp(counter->database, db->filename) == 0) {
+			counter->given = NO_ID;
+			let_fall(ceilings, counter);
+			proceed_soon(ceilings);
+		}
+	}
+	pthread_mutex_unlock(&ceilings->ids.mutex);
+}
+
+/* A database may have been deleted under a leader that has left its rows. They go with the next entry. */
 static int take_row(struct dqlite_node *node, const char *database, const char *table, int64_t id)
 {
 	struct id_ceilings *ceilings = &node->config.id_ceilings;
-	const bool is_deleted = registry__get(&node->registry, database) == NULL;
 	pthread_mutex_lock(&ceilings->ids.mutex);
 	struct id_counter *counter = given_ids_add(&ceilings->ids, database, table);
-	if (counter != NULL && is_deleted) {
+	if (counter != NULL && is_deleted(ceilings, database)) {
 		let_fall(ceilings, counter);
 	} else if (counter != NULL) {
 		counter->given = counter->ceiling.durable = id;

@@ -18,6 +18,7 @@
 #include "src/lib/queue.h"
 #include "src/raft.h"
 
+struct db;
 struct dqlite_node;
 struct exec;
 struct gateway;
@@ -58,6 +59,9 @@ void id_ceilings_stop(struct dqlite_node *node);
 
 /* Returns a code of SQLite. */
 int id_ceilings_open(struct leader *leader);
+
+/* For a database without connections that is deleted or replaced by a copy */
+void id_ceilings_forget(struct db *db);
 
 /* Before any statement runs. Returns a code of Raft, with which it fails. */
 int id_ceilings_before_run(struct exec *exec);

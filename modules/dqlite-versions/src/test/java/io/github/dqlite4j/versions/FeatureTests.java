@@ -82,6 +82,28 @@ class FeatureTests {
 	}
 
 	@Test
+	void idsThatWereRolledBackStayOutOfOtherRanges() throws SQLException {
+		Connection branch = branchAfter("CREATE TABLE t (id SERIAL PRIMARY KEY)");
+		this.main.setAutoCommit(false);
+		run(this.main, "INSERT INTO t VALUES (500000)");
+		long lost = nextId(this.main);
+		this.main.rollback();
+		this.main.setAutoCommit(true);
+		long first = nextId(branch);
+		assertThat(first).isGreaterThan(lost);
+
+		branch.setAutoCommit(false);
+		run(branch, "/* verbatim */ UPDATE sqlite_sequence SET seq = seq + 99999 WHERE name = 't'");
+		branch.rollback();
+		assertThat(nextId(this.main)).isEqualTo(first + 100_000);
+		assertThat(nextId(branch)).isGreaterThan(first + 100_000);
+	}
+
+	private static long nextId(Connection connection) throws SQLException {
+		return Long.parseLong(query(connection, "INSERT INTO t DEFAULT VALUES RETURNING id").get(0));
+	}
+
+	@Test
 	void enumsAndArraysOfABranchAreMergedAndUndone() throws SQLException {
 		Connection branch = branchAfter("CREATE TABLE t (id INT PRIMARY KEY, tags TEXT[])",
 				"INSERT INTO t VALUES (1, '{a}')");

@@ -5,7 +5,14 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
@@ -100,6 +107,41 @@ class IdCeilingTests extends ReplayCluster {
 			changeLeader();
 			assertThat(insertMeanwhile()).isGreaterThan(2000);
 		}
+	}
+
+	@Test
+	void writersThatRollBackBesideChangesOfLeaderShareNoId() throws Exception {
+		meanwhile("CREATE TABLE t (id SERIAL PRIMARY KEY)");
+		AtomicBoolean running = new AtomicBoolean(true);
+		Queue<Long> told = new ConcurrentLinkedQueue<>();
+		List<FutureTask<?>> writers = new ArrayList<>();
+		for (int i = 0; i < 3; i++) {
+			Connection writer = connect("rowLocks=" + (i > 0));
+			writer.setAutoCommit(false);
+			writers.add(new FutureTask<>(() -> {
+				while (running.get()) {
+					told.add(Sql.number(writer, INSERT));
+					writer.rollback();
+				}
+				return null;
+			}));
+			new Thread(writers.get(i)).start();
+		}
+		try {
+			for (int round = 0; round < 3; round++) {
+				int before = told.size();
+				changeLeader();
+				Awaiting.until("the writers pass a ceiling",
+						() -> told.size() > before + 100 || writers.stream().anyMatch(FutureTask::isDone));
+			}
+		}
+		finally {
+			running.set(false);
+		}
+		for (FutureTask<?> writer : writers) {
+			writer.get();
+		}
+		assertThat(told).doesNotHaveDuplicates();
 	}
 
 	@Test

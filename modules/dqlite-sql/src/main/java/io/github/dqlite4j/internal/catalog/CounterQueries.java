@@ -17,6 +17,12 @@ public final class CounterQueries {
 	 */
 	public static final String KNOWS_GIVEN_IDS = "SELECT 1 FROM pragma_function_list WHERE name = 'dqlite_given_id'";
 
+	/**
+	 * Selects the name of each table that has a {@link #givenId}, and that ID.
+	 */
+	public static final String GIVEN_IDS = "SELECT name, dqlite_given_id(name) AS id FROM main.sqlite_schema "
+			+ "WHERE type = 'table' AND id IS NOT NULL";
+
 	private CounterQueries() {
 	}
 

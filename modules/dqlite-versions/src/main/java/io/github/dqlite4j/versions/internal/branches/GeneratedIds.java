@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import io.github.dqlite4j.jdbc.internal.replay.failover.IdentityGaps;
+import io.github.dqlite4j.internal.catalog.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.IdCounters;
@@ -50,8 +50,15 @@ final class GeneratedIds {
 			last.clear();
 		}
 		else {
-			database.query((row) -> last.put(row.getString(1), row.getLong(2)),
-					"SELECT name, seq FROM sqlite_sequence WHERE name NOT GLOB ?", IdentityGaps.ROW_PREFIX + "*");
+			// earlier releases have left rows there that belong to no table
+			database.query((row) -> last.replace(row.getString(1), row.getLong(2)),
+					"SELECT name, seq FROM sqlite_sequence");
+			if (database.knowsGivenIds()) {
+				database.forEach((row) -> {
+					long given = row.getLong(2);
+					last.computeIfPresent(row.getString(1), (name, stored) -> Math.max(stored, given));
+				}, CounterQueries.GIVEN_IDS);
+			}
 		}
 		narrow.forEach(last::remove);
 		return last;

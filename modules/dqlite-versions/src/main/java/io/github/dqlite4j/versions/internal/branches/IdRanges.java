@@ -104,9 +104,8 @@ public record IdRanges(Branches branches, Database database) {
 	}
 
 	private boolean hasSpace(IdCounters.Table table, long count) throws SQLException {
-		return table.hasCounter() && this.database.exists("""
-				SELECT 1 FROM vc_id_range JOIN sqlite_sequence USING (name)
-				WHERE name = ? AND seq BETWEEN first AND last - ?""", table.name(), count);
+		return table.hasCounter() && this.database.exists("SELECT 1 FROM vc_id_range WHERE name = ? AND "
+				+ this.database.counter(table.name()) + " BETWEEN first AND last - ?", table.name(), count);
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.internal.catalog.CounterQueries;
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.StoredStatements;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
@@ -371,6 +372,22 @@ public final class Database {
 	 */
 	public <T extends @Nullable Object> T asBookkeeping(String table, Bookkeeping.Work<T> work) throws SQLException {
 		return this.connection.unwrap(DqliteConnection.class).actions().asBookkeeping(table, work);
+	}
+
+	/**
+	 * Return the expression for the last ID that the counter of a table has given, even
+	 * if that was rolled back.
+	 */
+	public String counter(String table) throws SQLException {
+		return CounterQueries.last("main", table, knowsGivenIds());
+	}
+
+	/**
+	 * Return whether the node of the last statement remembers IDs beyond the stored
+	 * counters.
+	 */
+	public boolean knowsGivenIds() throws SQLException {
+		return this.connection.unwrap(DqliteConnection.class).actions().knowsGivenIds();
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
+import io.github.dqlite4j.internal.catalog.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.definitions.model.SchemaText;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -58,12 +59,9 @@ public record IdCounters(Database database) {
 	 */
 	public long last(Table table) throws SQLException {
 		String highest = "SELECT max(" + Database.quote(table.key()) + ") AS id FROM " + Database.quote(table.name());
-		Long last = table.hasCounter()
-				? this.database.value(Long.class,
-						"SELECT max(id) FROM (" + highest
-								+ " UNION ALL SELECT seq FROM sqlite_sequence WHERE name = ?)",
-						table.name())
-				: this.database.value(Long.class, highest);
+		Long last = this.database.value(Long.class, table.hasCounter()
+				? "SELECT max(id) FROM (" + highest + " UNION ALL SELECT " + this.database.counter(table.name()) + ")"
+				: highest);
 		return (last != null) ? last : 0;
 	}
 
@@ -77,7 +75,9 @@ public record IdCounters(Database database) {
 					"DROP TABLE vc_counter");
 			new SchemaText(this.database.statements()).redefine(table.name(), withCounter(table.sql()));
 		}
-		this.database.update("DELETE FROM sqlite_sequence WHERE name = ?", table.name());
+		for (String statement : CounterQueries.restart("main", table.name())) {
+			this.database.update(statement);
+		}
 		this.database.update("INSERT INTO sqlite_sequence VALUES (?, ?)", table.name(), last);
 	}
 
