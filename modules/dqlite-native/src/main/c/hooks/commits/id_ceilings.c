@@ -16,7 +16,7 @@ enum {
 	BUSY_MILLISECONDS = 1000,
 	QUIET_MILLISECONDS = 8000,
 	/* A failover takes at most this part of the IDs that a smallint, an integer or a bigint has left. */
-	PART_OF_THE_REST = 16,
+	PART_OF_THE_REST = 4,
 };
 
 static struct id_ceilings *ceilings_of(const struct leader *leader)

@@ -190,7 +190,10 @@ class GivenIdTests {
 		assertThat(insert()).isEqualTo(Long.MAX_VALUE);
 		this.connection.rollback();
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> number(this.other, INSERT))
-			.withMessageContaining("The IDs of table \"t\" have reached their maximum");
+			.withMessageContaining("The IDs of table \"t\" have reached their maximum")
+			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("2200H"));
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> number(this.other, "select nextval('t_id_seq')"))
+			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("2200H"));
 	}
 
 }

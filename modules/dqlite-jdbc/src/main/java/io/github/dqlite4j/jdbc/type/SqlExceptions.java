@@ -160,7 +160,9 @@ public final class SqlExceptions extends SqlErrors {
 			case 5, 6 -> new SQLTransactionRollbackException(message, SqlState.SERIALIZATION_FAILURE, code);
 			case 8 -> new SQLNonTransientException(message, SqlState.READ_ONLY_SQL_TRANSACTION, code);
 			case 9 -> new SQLTimeoutException(message, SqlState.QUERY_CANCELED, code);
-			case 7, 13 -> new SQLNonTransientException(message, SqlState.DISK_FULL, code);
+			// SQLite is also full at the end of a counter
+			case 7, 13 -> STATED.matcher(message).lookingAt() ? ofError(message, code)
+					: new SQLNonTransientException(message, SqlState.DISK_FULL, code);
 			case 18 -> new SQLDataException(message, SqlState.STRING_DATA_RIGHT_TRUNCATION, code);
 			case 19 -> violation(message, SqlState.INTEGRITY_CONSTRAINT_VIOLATION, code);
 			case 20 -> new SQLDataException(message, SqlState.INVALID_CHARACTER_VALUE_FOR_CAST, code);

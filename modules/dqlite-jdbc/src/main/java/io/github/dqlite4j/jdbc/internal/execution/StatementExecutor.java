@@ -348,9 +348,6 @@ public final class StatementExecutor {
 		if (statement.pragma() != null && this.transaction.isBegun()) {
 			this.recording.addPragma();
 		}
-		else if (statement.kind() == StatementKind.DEFINITION) {
-			this.sessions.identityGaps().schemaChanged();
-		}
 	}
 
 	/**

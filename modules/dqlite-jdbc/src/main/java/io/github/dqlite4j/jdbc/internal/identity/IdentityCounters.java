@@ -12,6 +12,7 @@ import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.replay.Bookkeeping;
+import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -77,7 +78,8 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 		TableDefinition table = TableDefinition.parse(sql);
 		TableDefinition.Column column = table.rowidAlias();
 		if (column != null && table.hasCounter()) {
-			counters.add(new Counter(schema, table.name(), column.name(), StoredIdentity.firstId(table)));
+			counters.add(new Counter(schema, table.name(), column.name(), StoredIdentity.firstId(table),
+					DeclaredId.largestId(table)));
 		}
 	}
 
@@ -113,6 +115,7 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	/**
 	 * Take ids in the open transaction.
 	 * @return the first one
+	 * @throws SQLException if the type of the column has not so many left (2200H)
 	 */
 	public long take(Counter counter, long count) throws SQLException {
 		String schema = counter.schema();
@@ -120,6 +123,12 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 		boolean knowsGivenIds = this.executor.transaction().betweenStatements().knowsGivenIds();
 		return asBookkeeping(schema, table, () -> {
 			long last = Objects.requireNonNullElse(number("SELECT " + lastId(schema, table, knowsGivenIds)), 0L);
+			if (last > counter.largestId() - count) {
+				throw SqlExceptions.data(
+						"The IDs of table \"" + table + "\" have reached their maximum of " + counter.largestId()
+								+ ": give the column " + counter.column() + " a wider type, or restart its sequence",
+						SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED);
+			}
 			run(CounterQueries.take(schema, table, last + count));
 			return last + 1;
 		});
@@ -150,15 +159,18 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 			return null;
 		}
 		String table = counter.table();
-		return this.executor.transaction().briefWrites().tryToCommit((exchanges) -> {
-			long first = 1 + Long.parseLong(
+		Long last = this.executor.transaction().briefWrites().tryToCommit((exchanges) -> {
+			long highest = Long.parseLong(
 					exchanges
 						.column("SELECT max(" + lastId("main", table, exchanges.session().knowsGivenIds())
 								+ ", ifnull(dqlite_parked_id(" + Quoting.literal(table) + "), 0))")
 						.get(0));
-			exchanges.run(CounterQueries.take("main", table, first + count - 1));
-			return first;
+			if (highest <= counter.largestId() - count) {
+				exchanges.run(CounterQueries.take("main", table, highest + count));
+			}
+			return highest;
 		}, this.deadline);
+		return (last != null && last <= counter.largestId() - count) ? last + 1 : null;
 	}
 
 	/**
@@ -203,8 +215,9 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * @param table the name of the table
 	 * @param column the name of the column
 	 * @param firstId the start that the table declares
+	 * @param largestId the end of its type
 	 */
-	public record Counter(String schema, String table, String column, long firstId) {
+	public record Counter(String schema, String table, String column, long firstId, long largestId) {
 
 		/**
 		 * Return whether a name is {@code table_column_seq}. If that is too long, the

@@ -16,7 +16,6 @@ import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.replay.Exchanges;
 import io.github.dqlite4j.jdbc.internal.replay.NotRepeatableException;
-import io.github.dqlite4j.jdbc.internal.replay.failover.IdentityGaps;
 import io.github.dqlite4j.jdbc.sql.Pragma;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
@@ -64,8 +63,6 @@ public final class SessionHolder {
 
 	private final ThreadUse threadUse = new ThreadUse();
 
-	private IdentityGaps gaps;
-
 	private @Nullable String applicationName;
 
 	private @Nullable SessionCheck check;
@@ -84,7 +81,6 @@ public final class SessionHolder {
 
 	public SessionHolder(Cluster cluster) {
 		this.cluster = cluster;
-		this.gaps = IdentityGaps.of(cluster);
 		this.timeouts = new Timeouts(cluster.options(), this.settings);
 		this.longWrites = new LongWriteLog(cluster.options().busyTimeout());
 		this.applicationName = cluster.options().applicationName();
@@ -103,7 +99,6 @@ public final class SessionHolder {
 		this.state.forgetTemporaryTables();
 		this.state.defined(false);
 		this.cluster = other.cluster;
-		this.gaps = other.gaps;
 		this.check = other.check;
 	}
 
@@ -161,10 +156,6 @@ public final class SessionHolder {
 		return this.threadUse;
 	}
 
-	public IdentityGaps identityGaps() {
-		return this.gaps;
-	}
-
 	public RowCounters counters() {
 		return this.counters;
 	}
@@ -218,7 +209,6 @@ public final class SessionHolder {
 			this.session = opened;
 			this.functions = opened.hasFunctions();
 			this.state.sessionOpened();
-			this.gaps.sessionOpened(this.cluster, opened);
 			if (this.closed) {
 				opened.close();
 			}

@@ -282,13 +282,6 @@ public final class Transaction {
 		this.state = snapshot ? State.BEFORE_SNAPSHOT : State.OPEN;
 	}
 
-	/**
-	 * Return whether the transaction writes, or may do so on its snapshot.
-	 */
-	boolean mayWrite() {
-		return hasPermit() || this.state != State.OPEN && this.recording.isStarted();
-	}
-
 	public boolean hasPermit() {
 		return this.permit != null;
 	}
