@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class WritingWith {
 
-	private static final String SEPARATELY = "Run the writes as separate statements of one transaction";
+	private static final String SEPARATELY = "Run the writes as separate statements of one transaction. "
+			+ "Lock their rows first with SELECT … FOR UPDATE, and write them by their keys";
 
 	private final Runner runner;
 
@@ -103,7 +104,19 @@ final class WritingWith {
 			readers += (findsRows && !locksThem) ? 1 : 0;
 			parts.add(step.part.name());
 		}
-		return readers <= 1;
+		return readers <= 1 && this.steps.stream().noneMatch(this::claimsTooMany);
+	}
+
+	/**
+	 * A part runs to its end, so it would keep from other workers the rows that a later
+	 * LIMIT leaves.
+	 */
+	private boolean claimsTooMany(Step step) {
+		return step.tree instanceof Query query && query.claimsAllRows()
+				&& this.steps.stream()
+					.filter((reader) -> reader != step && reader.reads.contains(step.part.name()))
+					.flatMap((reader) -> SqlTokens.all(reader.part.sql()).stream())
+					.anyMatch((token) -> token.is("LIMIT") || token.is("FETCH"));
 	}
 
 	private Step plan(WithPart part, List<WithPart> later) throws SQLException {

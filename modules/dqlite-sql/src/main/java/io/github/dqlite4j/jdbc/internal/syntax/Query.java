@@ -30,6 +30,14 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 	}
 
 	/**
+	 * Return whether it has SKIP LOCKED without a LIMIT, and so leaves no row to others.
+	 */
+	public boolean claimsAllRows() {
+		return this.limit.isEmpty()
+				&& this.locking.clauses().stream().anyMatch((clause) -> clause.policy().equals("SKIP LOCKED"));
+	}
+
+	/**
 	 * Return whether it compares rows, or has DISTINCT.
 	 */
 	public boolean removesDuplicates() {

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * {@code LIMIT -1} keeps the engine from locking before the other conditions. All rows
  * are locked before the first one is sent, so a statement that has to wait can begin
- * anew.
+ * anew. If {@link LimitedLocks an outer LIMIT} takes only some rows, the outer query is
+ * the one that is materialized.
  */
 final class LockedRows {
 
@@ -53,10 +54,18 @@ final class LockedRows {
 	}
 
 	/**
-	 * Return whether a query gets this form. One with an advisory lock among its columns
-	 * needs it too, because the engine does not calculate a column that nobody uses.
+	 * Return whether a query gets this form.
 	 */
-	static boolean concerns(Context context, Query query) {
+	static boolean concerns(Context context, Query query) throws SQLException {
+		return locksItself(context, query) || context.locks().hasAny() && new LimitedLocks(context).areLimitedBy(query);
+	}
+
+	/**
+	 * Return whether a query has a locking clause, or an advisory lock among its columns.
+	 * That needs this form too, because the engine does not calculate a column that
+	 * nobody uses.
+	 */
+	static boolean locksItself(Context context, Query query) {
 		return !query.locking().clauses().isEmpty() || context.namesLocks() && query.parts()
 			.stream()
 			.filter((part) -> !(context.sequences().isMain(query) && readsNoRows(part)))
@@ -117,11 +126,16 @@ final class LockedRows {
 		}
 		Place whole = this.query.place();
 		String with = this.text.text(whole.part(whole.start(), locking.rows().start()));
-		return (this.query.with().isEmpty() ? "WITH" : with + ",") + " dqlite_found(" + String.join(", ", names)
-				+ ") AS (" + this.text.text(locking.rows())
-				+ " LIMIT -1), dqlite_locked AS MATERIALIZED (SELECT * FROM dqlite_found WHERE "
-				+ (this.locks.isEmpty() ? "1" : String.join(" AND ", this.locks))
-				+ (this.query.limit().isEmpty() ? "" : " " + this.text.text(locking.limit())) + ") SELECT "
+		LimitedLocks limited = new LimitedLocks(this.context);
+		// the engine copies the query of an IN, and would then take this for read twice
+		String found = limited.areLimitedBy(this.query) ? ") AS NOT MATERIALIZED (" : ") AS (";
+		boolean onDemand = limited.isReadOnDemand(this.query);
+		String limit = !this.query.limit().isEmpty() ? " " + this.text.text(locking.limit())
+				: onDemand ? " LIMIT -1" : "";
+		return (this.query.with().isEmpty() ? "WITH" : with + ",") + " dqlite_found(" + String.join(", ", names) + found
+				+ this.text.text(locking.rows()) + " LIMIT -1), dqlite_locked AS " + (onDemand ? "NOT " : "")
+				+ "MATERIALIZED (SELECT * FROM dqlite_found WHERE "
+				+ (this.locks.isEmpty() ? "1" : String.join(" AND ", this.locks)) + limit + ") SELECT "
 				+ String.join(", ", results) + " FROM dqlite_locked WHERE 1";
 	}
 

@@ -136,7 +136,7 @@ final class RightJoinKeys {
 				&& this.context.analysis()
 					.clauses(Query.class)
 					.stream()
-					.noneMatch((query) -> LockedRows.concerns(this.context, query));
+					.noneMatch((query) -> LockedRows.locksItself(this.context, query));
 	}
 
 	/**

@@ -38,6 +38,8 @@ import io.github.dqlite4j.jdbc.internal.translation.model.StoredRows;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +111,20 @@ public final class Sources {
 					? Comparisons.distinct(this.context, DecimalSql.digits(this.context, value)).sql()
 					: asNumbers ? DecimalSql.number(this.context, value) : value.sql();
 		}));
+		if (this.context.locks().hasAny() && new LimitedLocks(this.context).isReadOnDemand(table.query())) {
+			keepFromMaterializing(table.query().place());
+		}
 		scope.define(table, (asNumbers ? numbers(rows.relation(), exact) : rows.relation()).named(table.columns()));
+	}
+
+	/**
+	 * The engine would calculate all rows of a MATERIALIZED query, and PostgreSQL only
+	 * those that are read.
+	 */
+	private void keepFromMaterializing(Place query) {
+		List<SqlToken> before = SqlTokens.all(query.sql().substring(0, query.start()));
+		SqlToken as = before.reversed().stream().filter((token) -> token.is("AS")).findFirst().orElseThrow();
+		this.text.put(query.part(as.end(), before.getLast().start()), " NOT MATERIALIZED ");
 	}
 
 	/**
@@ -146,6 +161,7 @@ public final class Sources {
 		this.returnsAllRows = this.context.sequences().isMain(whole) && whole.limit().isEmpty() && query.where() == null
 				&& query.from().sources().size() == 1;
 		from(query.from(), scope);
+		new LimitedLocks(this.context).check(whole, query);
 	}
 
 	/**
@@ -315,7 +331,8 @@ public final class Sources {
 		if (WrittenView.hasOutdatedLock(view)) {
 			this.context.locks().noteLockOfStoredView("A lock in the view " + source.name() + " after a RENAME");
 		}
-		if (!this.returnsAllRows && LockedRows.locksWithoutLimit(view.query())) {
+		if (!this.returnsAllRows && LockedRows.locksWithoutLimit(view.query())
+				&& !new LimitedLocks(this.context).isReadOnDemand(view.query())) {
 			// it would lock rows that the reader leaves, and others would skip these
 			this.context.locks()
 				.requireWhole("A condition, join or LIMIT on the view " + source.name() + ", which locks all its rows");

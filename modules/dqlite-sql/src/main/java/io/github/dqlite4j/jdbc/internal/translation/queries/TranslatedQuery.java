@@ -447,7 +447,7 @@ public final class TranslatedQuery {
 	 * search by them.
 	 * @return the names of the added columns
 	 */
-	List<String> exposeKeys() {
+	List<String> exposeKeys() throws SQLException {
 		List<Relation.Output> columns = new ArrayList<>(this.relation.columns());
 		if (!hasOnePart() || !(this.query.parts().get(0) instanceof Query.Select select) || select.distinct()
 				|| !select.groups().isEmpty() || !this.relation.complete() || locks()
@@ -517,7 +517,7 @@ public final class TranslatedQuery {
 		return locks() ? new LockedRows(this.context, this.query, this.text).write(this.relation) : this.text.text();
 	}
 
-	private boolean locks() {
+	private boolean locks() throws SQLException {
 		return LockedRows.concerns(this.context, this.query);
 	}
 
