@@ -24,8 +24,9 @@ import io.github.dqlite4j.testing.Sql;
  * Leads several transactions of one database step by step. Like Spring, each rolls back
  * after an error.
  * <p>
- * A step is a statement, {@code commit} or {@code rollback}. Behind {@link #INNER}, the
- * thread of the transaction runs it in auto-commit mode on a second connection.
+ * A step is a statement, {@code commit}, {@code rollback} or the level of the next
+ * transactions. Behind {@link #INNER}, the thread of the transaction runs it in
+ * auto-commit mode on a second connection.
  */
 final class Interleaving implements AutoCloseable {
 
@@ -255,6 +256,8 @@ final class Interleaving implements AutoCloseable {
 			switch (sql) {
 				case "commit" -> connection.commit();
 				case "rollback" -> connection.rollback();
+				case "repeatable read" -> connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+				case "serializable" -> connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
 				default -> {
 					if (sql.startsWith("select pg_advisory")) {
 						// only PostgreSQL has the type void

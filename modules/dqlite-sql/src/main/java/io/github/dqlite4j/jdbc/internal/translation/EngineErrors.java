@@ -195,7 +195,8 @@ public final class EngineErrors {
 					: "this function is only known with " + arity + " argument(s): " + remedy;
 		}
 		if (message.startsWith("subqueries prohibited")) {
-			return subqueryIn(statement) + " can't be stored there: calculate it in a trigger or in the application";
+			return subqueryIn(statement)
+					+ " can't be stored there: calculate it in the statement or in a trigger. A trigger that checks other rows must lock them, as with FOR SHARE: see docs/definitions.md";
 		}
 		return ADVICE.find(message);
 	}

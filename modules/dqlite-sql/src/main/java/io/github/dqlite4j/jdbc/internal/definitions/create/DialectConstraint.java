@@ -42,8 +42,9 @@ final class DialectConstraint {
 		for (Constraint constraint : this.item.constraints()) {
 			if (constraint.kind() == Constraint.Kind.EXCLUDE) {
 				throw Refusals.unsupported("EXCLUDE",
-						"take a lock and check for conflicting rows in triggers for INSERT and UPDATE: CREATE TRIGGER … BEFORE INSERT "
-								+ "… BEGIN SELECT pg_advisory_xact_lock(NEW.room); SELECT RAISE(ABORT, 'message') WHERE EXISTS (…); END");
+						"write a trigger function for BEFORE INSERT OR UPDATE that takes a lock and then looks for conflicting rows: "
+								+ "PERFORM pg_advisory_xact_lock(hashtext('stay ' || NEW.room)); IF EXISTS (SELECT 1 FROM stay s WHERE "
+								+ "s.room = NEW.room AND s.id <> NEW.id AND …) THEN RAISE EXCEPTION …; END IF. See docs/definitions.md");
 			}
 			if (constraint.detail() instanceof Constraint.Key key && becomesIndex(constraint, key)) {
 				addIndex(constraint, key);

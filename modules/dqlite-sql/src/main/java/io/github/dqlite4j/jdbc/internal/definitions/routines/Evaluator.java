@@ -119,7 +119,7 @@ record Evaluator(SchemaSession session, Variables variables) {
 				|| query.has(SqlStatement.Trait.WRITES_INSIDE_WITH);
 		if (writes || query.parameterCount() > 0) {
 			throw Refusals.unsupported("In a DO block, the result of " + Place.shown(sql),
-					"only a query without parameters can fill variables: write first, and select afterwards");
+					"only a query without parameters can fill variables: select the rows with FOR UPDATE first, and then write them by their keys");
 		}
 		return this.session.select(query, limit);
 	}

@@ -118,7 +118,7 @@ final class Variables {
 				return written;
 			}
 			throw Refusals.unsupported("A variable in " + Place.shown(written),
-					"check its syntax. Write the parts of a WITH that writes as separate statements, and SELECT INTO in place of RETURNING");
+					"check its syntax. Write the parts of a WITH that writes as separate statements, and SELECT … INTO … FOR UPDATE in place of RETURNING");
 		}
 		return substitute(statement, references);
 	}

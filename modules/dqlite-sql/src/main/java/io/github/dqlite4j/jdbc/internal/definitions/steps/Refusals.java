@@ -23,6 +23,11 @@ public final class Refusals {
 			+ "current time. Move the code into the application, or into a trigger: CREATE TRIGGER name AFTER UPDATE ON "
 			+ "table BEGIN statement; END";
 
+	/**
+	 * Without the lock, two refreshes would not delete each other's new rows.
+	 */
+	private static final String REFRESH = "To refresh it, run SELECT pg_advisory_xact_lock(hashtext('name')), DELETE and INSERT … SELECT in one transaction";
+
 	private Refusals() {
 	}
 
@@ -50,9 +55,10 @@ public final class Refusals {
 					"CREATE OPERATOR", "CREATE LANGUAGE" ->
 				unsupported(command, NO_FUNCTIONS);
 			case "CREATE MATERIALIZED" -> unsupported("A materialized view",
-					"use CREATE VIEW, or CREATE TABLE name AS SELECT … for a table that the application refreshes");
+					"use CREATE VIEW, or CREATE TABLE name AS SELECT … for a table that the application refreshes. "
+							+ REFRESH);
 			case "REFRESH MATERIALIZED VIEW", "ALTER MATERIALIZED" ->
-				unsupported(command, "there are no materialized views: fill a table with DELETE and INSERT … SELECT");
+				unsupported(command, "there are no materialized views: use a table. " + REFRESH);
 			case "VACUUM with options" -> unsupported(Place.shown(sql),
 					"write VACUUM for the whole database, and ANALYZE name for the statistics of a table");
 			case "ANALYZE with options", "REINDEX with options" -> unsupported(Place.shown(sql),
@@ -87,7 +93,7 @@ public final class Refusals {
 		String words = action.words();
 		String remedy = switch (words) {
 			case "DISABLE TRIGGER" ->
-				"drop a trigger and create it again afterwards. To check foreign keys only at the commit, run PRAGMA defer_foreign_keys = ON";
+				"drop a trigger and create it again afterwards, all in one transaction. To check foreign keys only at the commit, run PRAGMA defer_foreign_keys = ON";
 			case "ENABLE ROW", "FORCE ROW" -> "there are no users. Filter the rows in the application, or in a view";
 			case "SET SCHEMA" -> "write it as a statement of its own";
 			default -> action.place().text().matches("(?is).*\\s(DROP|SET)\\s+EXPRESSION\\b.*")

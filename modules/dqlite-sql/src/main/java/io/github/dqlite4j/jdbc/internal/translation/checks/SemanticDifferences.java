@@ -130,15 +130,15 @@ public record SemanticDifferences(Context context) {
 	public void inReturning(Statement.Change change) {
 		for (Query.Item item : change.joins() ? change.returning() : List.<Query.Item>of()) {
 			if (item.expression() == null && item.name() == null) {
-				differs("RETURNING * with other tables", item.place(),
-						"write " + change.target().aliasOrName() + ".*, and select the other columns afterwards");
+				differs("RETURNING * with other tables", item.place(), "write " + change.target().aliasOrName()
+						+ ".*, and select the other columns first, with FOR UPDATE");
 			}
 			if (item.expression() instanceof Expression.Name name && name.qualifier() != null
 					&& !name.qualifier().equalsIgnoreCase(change.target().aliasOrName())
 					&& !name.qualifier().equalsIgnoreCase(change.target().name())) {
 				this.context.findings()
 					.doubt("RETURNING of a column of another table is not supported", item.place(),
-							"select it afterwards");
+							"select it first, with FOR UPDATE");
 			}
 		}
 	}

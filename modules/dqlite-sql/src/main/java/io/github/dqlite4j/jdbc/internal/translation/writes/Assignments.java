@@ -222,7 +222,7 @@ public final class Assignments {
 		}
 		else if (column != null && this.table != null && this.table.isNumbered(column)) {
 			throw Unsupported.of("SET " + column.name() + " = DEFAULT for the generated key of " + column.table(),
-					"Insert the row anew, and delete the old one");
+					"Lock the row with SELECT … FOR UPDATE, insert it anew, and delete the old one");
 		}
 	}
 
@@ -273,6 +273,8 @@ public final class Assignments {
 		}
 		this.spellings.adopt(values, this.spellings.takeNotes(), target);
 		new UniqueIgnoringCase(this.context, this.table).guard(values, target);
+		SearchingTriggers searches = new SearchingTriggers(this.context, this.table, "UPDATE");
+		values.replaceAll((name, sql) -> searches.locking(sql));
 		for (TimeTrigger trigger : (this.table != null) ? this.table.timeTriggers() : List.<TimeTrigger>of()) {
 			values.computeIfPresent(trigger.column(), (name, sql) -> ClockSql.ofRepeatableStatement(this.context, sql));
 		}

@@ -66,6 +66,8 @@ public final class InsertRows {
 
 	private final UniqueIgnoringCase unique;
 
+	private final SearchingTriggers searches;
+
 	private final TimeTriggerColumns times;
 
 	private final List<String> names = new ArrayList<>();
@@ -87,6 +89,7 @@ public final class InsertRows {
 		this.scope = scope;
 		this.assignments = new Assignments(context, table);
 		this.unique = new UniqueIgnoringCase(context, table);
+		this.searches = new SearchingTriggers(context, table, "INSERT");
 		this.times = new TimeTriggerColumns(context, table);
 	}
 
@@ -371,6 +374,9 @@ public final class InsertRows {
 			values.clear();
 			this.names.forEach((name) -> values.add(Objects.requireNonNull(row.get(name))));
 		}
+		if (this.searches.apply() && !values.isEmpty()) {
+			values.set(values.size() - 1, this.searches.locking(values.getLast()));
+		}
 	}
 
 	/**
@@ -405,8 +411,9 @@ public final class InsertRows {
 		this.context.sequences().useMain(query, false);
 		TranslatedQuery rows = TranslatedQuery.of(this.context, query, this.scope);
 		Relation relation = rows.relation();
-		if (this.names.isEmpty() || relation.complete() && (relation.columns().size() != this.names.size()
-				|| this.defaults.isEmpty() && !query.removesDuplicates() && !this.unique.applies()
+		if (this.names.isEmpty()
+				|| relation.complete() && (relation.columns().size() != this.names.size() || this.defaults.isEmpty()
+						&& !query.removesDuplicates() && !this.unique.applies() && !this.searches.apply()
 						&& !this.times.appliesToInserts() && !keepsSpellings(rows) && query.order().isEmpty()
 						&& query.parts().get(0) instanceof Query.Select select && select.groups().isEmpty())) {
 			String sql = rows.write((index, value) -> this.assignments.sql(column(index), value, query, index));
