@@ -6,7 +6,6 @@ import java.util.HexFormat;
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +38,6 @@ final class PostgresText {
 			case INTEGER, BOOLEAN -> (kind == Kind.BOOLEAN && readAs != null) ? ofBoolean(row.getLong(column)) : null;
 			case FLOAT -> (kind == Kind.DOUBLE) ? ofDouble(row.getDouble(column), known) : null;
 			case BLOB -> (kind == Kind.BYTEA) ? "\\x" + HexFormat.of().formatHex(row.getBytes(column)) : null;
-			case TEXT -> (kind == Kind.INSTANT) ? TimeValue.inLocalZone(row.getText(column)) : null;
 			default -> null;
 		};
 	}

@@ -2,7 +2,6 @@ package io.github.dqlite4j.jdbc;
 
 import java.sql.Types;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
@@ -21,9 +20,6 @@ enum PostgresType {
 	BYTEA(Types.BINARY), DATE(Types.DATE), TIME(Types.TIME), TIMESTAMP(Types.TIMESTAMP), TIMESTAMPTZ(Types.TIMESTAMP),
 	INTERVAL(Types.OTHER), UUID(Types.OTHER), JSON(Types.OTHER), JSONB(Types.OTHER), INET(Types.OTHER),
 	CIDR(Types.OTHER);
-
-	private static final Pattern SINGLE_PRECISION = Pattern
-		.compile("(?i)real|float4|float\\s*+\\(\\s*+(1?\\d|2[0-4])\\s*+\\)");
 
 	private final int jdbcType;
 
@@ -46,7 +42,7 @@ enum PostgresType {
 			case TINYINT, SMALLINT -> INT2;
 			case INTEGER -> INT4;
 			case BIGINT -> INT8;
-			case DOUBLE, FLOAT -> isSinglePrecision(known) ? FLOAT4 : FLOAT8;
+			case DOUBLE, FLOAT -> known.singlePrecision() ? FLOAT4 : FLOAT8;
 			case NUMERIC, DECIMAL -> NUMERIC;
 			case DATE -> DATE;
 			case TIME -> TIME;
@@ -71,14 +67,6 @@ enum PostgresType {
 			case "CITEXT", "MACADDR", "XML", "ENUM" -> null;
 			default -> !known.labels().isEmpty() ? null : name.contains("VAR") ? VARCHAR : TEXT;
 		};
-	}
-
-	/**
-	 * Return whether a column is read as a {@code Float}. The engine holds it as a
-	 * double.
-	 */
-	static boolean isSinglePrecision(ResultType known) {
-		return known.type().kind() == Kind.DOUBLE && SINGLE_PRECISION.matcher(known.declared()).matches();
 	}
 
 	int jdbcType() {

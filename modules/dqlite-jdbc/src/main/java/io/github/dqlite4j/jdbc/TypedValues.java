@@ -96,7 +96,7 @@ final class TypedValues {
 	static Number floating(double value, ResultType known) {
 		float single = (float) value;
 		boolean inRange = Float.isInfinite(single) == Double.isInfinite(value) && (single == 0) == (value == 0);
-		return (inRange && PostgresType.isSinglePrecision(known)) ? (Number) single : (Number) value;
+		return (inRange && known.singlePrecision()) ? (Number) single : (Number) value;
 	}
 
 	/**

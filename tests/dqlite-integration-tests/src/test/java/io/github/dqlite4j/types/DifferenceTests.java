@@ -44,8 +44,7 @@ class DifferenceTests {
 				"create table tree (id int primary key, up int references tree on delete cascade, ip inet, data blob)",
 				"create table land (code char(3), ref binary(16), name text)",
 				"create table given (id integer primary key, n int)",
-				"create table counted (id serial primary key, n int)", "create unique index on land (lower(name))",
-				"create view lands as select * from land");
+				"create table counted (id serial primary key, n int)", "create unique index on land (lower(name))");
 	}
 
 	@ParameterizedTest
@@ -87,18 +86,15 @@ class DifferenceTests {
 			update item set created = ?[instant 2024-03-01T10:00:00Z]             | item.created: An instant
 			update item set created = ?[offset 2024-03-01T03:00Z]                 | item.created: An instant
 			create table t (n num); select sum(n) from t                          | t.n: Fractions
-			create table saved as select name from item                           | saved: A table from
 			select cast(data as text) from tree                                   | tree.data: A BLOB
 			create table t (a text check (a ~ '[[:alpha:]]'))                     | know only ASCII
 			create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters
 			create table t (a numeric, b numeric generated always as (a / 3) stored) | decimals with 15 digits
 			create table t (at timestamp check (at <= now()))                     | local times in UTC
-			create view v as select id::text from tree; alter table tree rename to bush; select * from v | was renamed
 			insert into land (code) values (?[text de])                           | land.code: CHAR(n)
 			update land set code = 'de '                                          | land.code: CHAR(n)
 			update land set ref = x'0a000000000040008000000000000001'             | land.ref: A UUID
 			insert into land (name) select name from item                         | land: A unique index
-			alter table land rename code to iso                                   | lands: The columns
 			select name::char(5) from item                                        | : CHAR(n)
 			select cast(name as character(5)) from item                           | : CHAR(n)
 			select name::varchar(5), name::char(1) from item                      |

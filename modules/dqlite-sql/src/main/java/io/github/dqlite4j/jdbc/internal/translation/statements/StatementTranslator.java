@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
-import io.github.dqlite4j.jdbc.internal.analysis.Facts;
-import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -139,7 +137,8 @@ public final class StatementTranslator {
 			sequences.surround(rows.written(query.place().start(), select.items().get(0).place().start()),
 					rows.written(select.items().get(select.items().size() - 1).place().end(), query.place().end()));
 		}
-		return types(rows.firstValues(), rows.relation(), this.context.analysis().of(query).row());
+		return types(rows.firstValues(), rows.relation(),
+				query.parts().size() == 1 && query.parts().getFirst() instanceof Query.Select);
 	}
 
 	private String deliver(int index, Value value) throws SQLException {
@@ -163,7 +162,7 @@ public final class StatementTranslator {
 		return value.is(Form.NOW) ? ClockSql.now(this.context) : value.sql();
 	}
 
-	private List<ResultColumn> types(List<Value> values, Relation relation, RowType row) throws SQLException {
+	private List<ResultColumn> types(List<Value> values, Relation relation, boolean onePart) throws SQLException {
 		EarlierCtes parts = this.context.earlierParts();
 		if (parts != null) {
 			parts.returns(relation);
@@ -180,21 +179,22 @@ public final class StatementTranslator {
 					|| (value.is(Kind.BOOLEAN) || value.isBigint()) && StoredRows.has(value)
 					|| value.isInt() && this.context.findings().has(Feature.LATERAL);
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;
-			boolean local = value.is(Kind.INSTANT) && row.at(types.size()).has(Facts.Trait.SERIES);
+			boolean local = value.is(Kind.INSTANT);
 			String label = relation.columns().get(types.size()).label();
 			types.add(new ResultColumn(type, value.kind().isTemporal(), local, value.interval() != null,
-					exact && value.is(Kind.JSON), label, resultType(value, label)));
+					exact && value.is(Kind.JSON), label, resultType(value, label, onePart)));
 		}
 		return types;
 	}
 
-	private static ResultType resultType(Value value, @Nullable String label) throws SQLException {
+	private ResultType resultType(Value value, @Nullable String label, boolean onePart) throws SQLException {
 		SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType()
 				: (value.interval() != null) ? SqlType.of(Kind.INTERVAL) : value.type();
 		Table.Column column = value.column();
 		EnumOrder order = EnumOrder.forSorting(value);
 		return new ResultType(type, (column != null) ? column.declaredType() : "",
-				(order != null) ? order.labels() : List.of(), label);
+				(order != null) ? order.labels() : List.of(), label,
+				onePart && SinglePrecision.has(value, this.context.analysis()));
 	}
 
 	private List<ResultColumn> insert(Statement.Insert insert) throws SQLException {
@@ -285,7 +285,7 @@ public final class StatementTranslator {
 		SelectList results = new SelectList(new Expressions(this.context, scope), scope, items, true);
 		changes.inReturning(items, mark);
 		results.write(this.text, this::deliver);
-		return types(results.values(), results.relation(), RowType.of(null));
+		return types(results.values(), results.relation(), true);
 	}
 
 }
