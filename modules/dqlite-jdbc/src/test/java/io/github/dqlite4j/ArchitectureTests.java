@@ -73,8 +73,7 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.replay.suspension",
 					"client client.net jdbc.internal.replay jdbc.internal.text jdbc.sql protocol"),
 			Map.entry("jdbc.internal.session",
-					"client client.internal client.net jdbc.internal.replay jdbc.internal.replay.failover jdbc.sql "
-							+ "jdbc.type protocol"),
+					"client client.internal client.net jdbc.internal.replay jdbc.sql jdbc.type protocol"),
 			Map.entry("jdbc.internal.transaction",
 					"client client.internal client.net jdbc.internal.replay jdbc.internal.replay.failover "
 							+ "jdbc.internal.replay.suspension jdbc.internal.session jdbc.internal.text jdbc.sql jdbc.type "

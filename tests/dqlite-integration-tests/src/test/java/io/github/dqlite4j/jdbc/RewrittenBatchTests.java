@@ -35,11 +35,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RewrittenBatchTests {
 
 	/**
-	 * Tables with the columns id, a, b and c.
+	 * Tables with the columns id, a, b and c. None has a counter, because a batch that
+	 * runs again skips the IDs of its first attempt.
 	 */
 	static final List<List<String>> SCHEMAS = List.of(
 			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a, b TEXT, c REAL)"),
-			List.of("CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, a INT UNIQUE, b TEXT NOT NULL, c DEFAULT 3)"),
+			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE, b TEXT NOT NULL, c DEFAULT 3)"),
 			List.of("/* verbatim */ CREATE TABLE t (id INT UNIQUE, a INTEGER PRIMARY KEY, b TEXT, c) WITHOUT ROWID"),
 			List.of("CREATE TABLE t (id INTEGER, a INT CHECK (a <> 13), b TEXT, c REAL) STRICT"),
 			List.of("/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, a INT UNIQUE ON CONFLICT REPLACE, b, c)"),
@@ -240,6 +241,20 @@ class RewrittenBatchTests {
 			assertThat(observe(this.rewriting, sql, rows, autoCommit, commits)).as(run + ": " + sql)
 				.isEqualTo(expected);
 		}
+	}
+
+	@Test
+	void batchThatRunsAgainKeepsTheOrderOfItsIds() throws SQLException {
+		executeOnBoth("CREATE TABLE t (id BIGSERIAL PRIMARY KEY, a INT UNIQUE)", "INSERT INTO t (a) VALUES (40)");
+		List<@Nullable Object[]> rows = new ArrayList<>();
+		for (int a = 64; a > 0; a--) {
+			rows.add(new Object[] { a });
+		}
+		for (Connection connection : List.of(this.plain, this.rewriting)) {
+			attempt(connection, "INSERT OR IGNORE INTO t (a) VALUES (?)", rows);
+		}
+		String inOrder = "SELECT a FROM t ORDER BY id";
+		assertThat(query(this.rewriting, inOrder)).hasSize(64).isEqualTo(query(this.plain, inOrder));
 	}
 
 	private int rowsOfLastStatement(String sql, int size) throws SQLException {

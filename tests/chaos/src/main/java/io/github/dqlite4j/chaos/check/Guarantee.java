@@ -13,13 +13,6 @@ public enum Guarantee {
 	 */
 	OWN_ROWS,
 
-	/**
-	 * One that has also read a generated key survives one lost leader. If only its
-	 * connection breaks, the identity counters do not jump, and another writer may take
-	 * the key.
-	 */
-	GENERATED_KEY,
-
 	/** A transaction on shared rows, or with an explicit lock, may fail in any outage. */
 	SHARED_ROWS;
 
@@ -36,7 +29,6 @@ public enum Guarantee {
 		boolean mayFail = switch (this) {
 
 			case OWN_ROWS -> !outage.isSingle();
-			case GENERATED_KEY -> !outage.isSingle() || outage.brokenConnections();
 			case SHARED_ROWS -> true;
 		};
 		return (mayFail && "40001".equals(state)) ? null : Anomaly.NOTICED_FAILOVER;

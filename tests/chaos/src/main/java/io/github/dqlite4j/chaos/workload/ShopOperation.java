@@ -38,7 +38,7 @@ enum ShopOperation {
 	BATCH(Mode.AUTOCOMMIT, Guarantee.OWN_ROWS, 3),
 
 	/** Inserts a purchase, and a batch of items that refer to its generated key. */
-	PARENT_AND_CHILDREN(Mode.READ_COMMITTED, Guarantee.GENERATED_KEY, 1),
+	PARENT_AND_CHILDREN(Mode.READ_COMMITTED, Guarantee.OWN_ROWS, 1),
 
 	/** Reads the own account, writes the next number, and inserts a purchase with it. */
 	OWN_COUNTER(Mode.READ_COMMITTED, Guarantee.OWN_ROWS, 1),

@@ -20,8 +20,6 @@ class GuaranteeTests {
 			OWN_ROWS,      40001, 0, true,  NOTICED_FAILOVER
 			OWN_ROWS,      40001, 1, true,
 			OWN_ROWS,      40001, 2, false,
-			GENERATED_KEY, 40001, 1, false, NOTICED_FAILOVER
-			GENERATED_KEY, 40001, 0, true,
 			""")
 	void allowsOnlyErrorsThatTheDriverCannotSpare(Guarantee guarantee, String state, int elections, boolean broken,
 			@Nullable Anomaly expected) {
