@@ -51,7 +51,7 @@ public final class CatalogColumns {
 				select *, iif(is_rowid, (select substr(sql, instr(sql, '%1$s') + length('%1$s'), 12) from texts t
 					where t.schema = stored.schema and t.name = table_name and instr(sql, '%1$s')), null) as mark
 				from stored
-			), declared as (
+			), declared as materialized (
 				select table_name, schema, kind, cid, name, ifnull(upper(substr(mark, 1, instr(mark, ' ') - 1)), type) as type,
 					default_value, pk, hidden, not_null, is_rowid, open, is_rowid and mark is null as is_wide,
 					is_rowid and (mark is null or mark not glob '* [*]/*' and default_value is null) as is_numbered
@@ -61,7 +61,7 @@ public final class CatalogColumns {
 
 	private static final String TYPED = KEYS
 			+ """
-					), split as (
+					), split as materialized (
 						select *, case when type glob '%1$s "*"' then replace(substr(type, %2$d, length(type) - %2$d), '%3$s', '')
 								when type = '%1$s' then 'ENUM' when type in ('OID_BLOB', 'XML_TEXT') then substr(type, 1, 3)
 								when rtrim(type, '(0123456789)') in (%12$s) then substr(type, 1, instr(type, '%13$s') - 1)
@@ -72,7 +72,7 @@ public final class CatalogColumns {
 							when open then rtrim(substr(type, 1, open - 1)) else type end as type_name,
 							iif(open, rtrim(substr(type, open + 1), ') '), '') as arguments
 						from declared
-					), based as (
+					), based as materialized (
 						select *, case when type glob '%1$s*' or type = 'XML_TEXT' then 'TEXT' when type = 'OID_BLOB' then 'BLOB'
 							when rtrim(type, '(0123456789)') in (%12$s) and type_name <> 'BIT' then 'ANY'
 							else upper(replace(type_name, '  ', ' ')) end as base, instr(arguments, ',') as comma from split
