@@ -34,8 +34,8 @@ public class SqlErrors {
 	}
 
 	/**
-	 * Give an unknown or ambiguous column and a misplaced aggregate the SQLState that
-	 * they have in PostgreSQL.
+	 * Give an unknown or ambiguous column and a misplaced aggregate or window the
+	 * SQLState that they have in PostgreSQL.
 	 * @param ex an error of the engine
 	 * @return the error to report
 	 */
@@ -45,7 +45,7 @@ public class SqlErrors {
 				: message.contains("ambiguous column name") ? SqlState.AMBIGUOUS_COLUMN
 						: message.contains("misuse of aggregate")
 								|| message.contains("aggregate functions are not allowed") ? SqlState.GROUPING_ERROR
-										: null;
+										: message.contains("misuse of window") ? SqlState.WINDOWING_ERROR : null;
 		return (state != null) ? new SQLSyntaxErrorException(ex.getMessage(), state, ex.getErrorCode(), ex.getCause())
 				: ex;
 	}

@@ -170,6 +170,8 @@ public final class SqlState {
 
 	public static final String INVALID_TABLE_DEFINITION = "42P16";
 
+	public static final String WINDOWING_ERROR = "42P20";
+
 	public static final String INSUFFICIENT_RESOURCES = "53000";
 
 	public static final String DISK_FULL = "53100";

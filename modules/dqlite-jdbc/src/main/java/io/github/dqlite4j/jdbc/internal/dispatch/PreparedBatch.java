@@ -84,7 +84,7 @@ final class PreparedBatch {
 		GeneratedValues generation = translated.translation().generation();
 		if (generation.asksDatabase() || translated.statement().has(SqlStatement.Trait.CASCADES_TO_OWN_ROWS)
 				|| this.runner.keyChecks().concern(translated.statement(), deadline)
-				|| executions.size() > 1 && !executions.stream().allMatch(translated.translation()::fitsSpellings)) {
+				|| executions.size() > 1 && !executions.stream().allMatch(translated.translation()::fitsInBatch)) {
 			// they take several steps each, or need different translations
 			return runInTurn(translated.original(), executions);
 		}

@@ -306,8 +306,8 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	@Override
-	public String translate(TableDefinition part, Map<String, String> others) throws SQLException {
-		return this.runner.translations().ofPart(part, others);
+	public String translate(TableDefinition part, Map<String, String> others, boolean isNew) throws SQLException {
+		return this.runner.translations().ofPart(part, others, isNew);
 	}
 
 	@Override

@@ -5,8 +5,11 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -70,6 +73,13 @@ final class QueryAnalyzer {
 
 	private void insert(Statement.Insert insert, Namespace outer) throws SQLException {
 		RowType row = row(insert.target());
+		Set<String> listed = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		for (String column : insert.columns()) {
+			if (!listed.add(column)) {
+				this.analysis.refuse(SqlErrors.syntax("The INSERT lists the column " + column + " twice. Remove one",
+						SqlState.DUPLICATE_COLUMN));
+			}
+		}
 		Analysis.OfWrite write = write(insert, insert.target(), row, outer);
 		if (insert.query() != null) {
 			this.insertedRows = (insert.query().parts().getLast() instanceof Query.Values) ? insert.query() : null;

@@ -79,6 +79,9 @@ public final class TypeCheck {
 		switch (node) {
 			case Expression.Parameter parameter when this.analysis.of(node).type().kind() == Kind.TEXT ->
 				this.strings.put(this.analysis.of(node).operand(), parameter.number());
+			case Expression.Binary binary when binary.operator().startsWith("IS") && isTruth(binary.right())
+					&& this.analysis.of(binary.left()).type().kind() != Kind.INTEGER ->
+				condition(binary.left());
 			case Expression.Binary binary when binary.isComparison() ->
 				comparison(binary.operator(), Expression.operands(node), null);
 			case Expression.Binary binary -> operator(node, binary.operator());
@@ -436,6 +439,10 @@ public final class TypeCheck {
 			}
 		}
 		return null;
+	}
+
+	private static boolean isTruth(Expression word) {
+		return word instanceof Expression.Name name && (name.isWord("TRUE") || name.isWord("FALSE"));
 	}
 
 	private static List<Expression> fields(Expression expression) {

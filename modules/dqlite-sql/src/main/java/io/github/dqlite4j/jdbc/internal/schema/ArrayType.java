@@ -34,12 +34,6 @@ public record ArrayType(ElementType element, String size, List<String> labels) {
 	 */
 	public static final String PREFIX = "JSON_ARRAY_OF_";
 
-	/**
-	 * The name of a check without effect, which marks a column that is declared with the
-	 * word {@code ARRAY} and no brackets.
-	 */
-	public static final String TEXTUAL = "an array that may be read as a text";
-
 	private static final Pattern SUFFIX = Pattern.compile("(?: ARRAY ?\\[[ \\d]*+]| ARRAY| ?\\[[ \\d]*+])$",
 			Pattern.CASE_INSENSITIVE);
 

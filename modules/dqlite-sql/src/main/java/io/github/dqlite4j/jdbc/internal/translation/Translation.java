@@ -228,7 +228,7 @@ public final class Translation {
 	 * Return whether this translation is right for one execution of a batch. It was made
 	 * for the widest types among them, which only stand for others of their family.
 	 */
-	public boolean fitsSpellings(@Nullable Object[] given) {
+	public boolean fitsInBatch(@Nullable Object[] given) {
 		return fits(given, false);
 	}
 

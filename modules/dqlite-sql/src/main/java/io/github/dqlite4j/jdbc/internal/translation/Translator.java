@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.analysis.ColumnNames;
 import io.github.dqlite4j.jdbc.internal.analysis.ConvertedString;
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -131,8 +132,10 @@ public record Translator(Catalog catalog, Target target) {
 		SqlStatement statement = VerbatimDecimals.concern(written) ? withDecimals(written) : written;
 		if (isStored(statement)) {
 			DdlTranslator definitions = definitions();
-			return new Translation(statement.withSql(definitions.translate(statement)),
-					Translation.slots(arguments.length), definitions.doubt());
+			SqlStatement stored = statement.withSql(definitions.translate(statement));
+			Doubt doubt = definitions.doubt();
+			return new Translation(stored, Translation.slots(arguments.length),
+					(doubt != null && definitions.isSkipped(statement)) ? null : doubt);
 		}
 		if (statement.has(SqlStatement.Trait.VERBATIM) || statement.parameterCount() > MAX_PARAMETERS) {
 			return Translation.none(unchanged(statement), arguments.length);
@@ -223,11 +226,14 @@ public record Translator(Catalog catalog, Target target) {
 	 * @param written the part as a statement
 	 * @param part a column or constraint in the spelling of SQLite
 	 * @param others the declared types of the other columns
-	 *
+	 * @param isNew whether to check its types
 	 */
-	public Translation translate(SqlStatement written, TableDefinition part, Map<String, String> others)
+	public Translation translate(SqlStatement written, TableDefinition part, Map<String, String> others, boolean isNew)
 			throws SQLException {
 		DdlTranslator definitions = definitions();
+		if (isNew) {
+			definitions.check(part, others);
+		}
 		return new Translation(written.withSql(definitions.table(part, others, true)), List.of(), definitions.doubt());
 	}
 

@@ -17,16 +17,6 @@ public enum Difference {
 					+ "For an alphabetical order outside of triggers, set unicodeOrder=true (spring.datasource.dqlite.unicode-order). "
 					+ "To keep this order without a warning, set that Spring property to false"),
 
-	UNGROUPED("This column is neither in GROUP BY nor in an aggregate, so it has the value of any row of its group. "
-			+ "PostgreSQL refuses that. Add it to GROUP BY, or use an aggregate such as min"),
-
-	AMBIGUOUS("Several tables or functions in FROM have this column, and the first one counts. "
-			+ "PostgreSQL refuses that. Write the alias of its table before it"),
-
-	OPERAND_TYPES(
-			"These types do not fit, or are not supported here. The statement may fail. If it runs, a boolean is 1 or 0, "
-					+ "and a text is not compared like a number. Cast an operand, or write true and false"),
-
 	/** A rounded integer that is divided in a definition. */
 	STORED_DIVISION(
 			"In a CHECK, a generated column, an index or a trigger, this drops the fraction that a query keeps. "
@@ -77,9 +67,6 @@ public enum Difference {
 	CASE_OF_KEY(
 			"A unique index on lower or upper compares the rows of one INSERT … SELECT with each other by their ASCII letters only. Select DISTINCT ON that expression"),
 
-	TEXT_AS_NUMBER(
-			"A String parameter beside a number is not checked: if it is no number, it equals none, and a calculation takes its first digits or 0. Bind a number"),
-
 	OLD_CALENDAR(
 			"A Date, Calendar or Timestamp before 1900 is converted by the rules of java.time, so SQL sees another local time than it prints. Map the column as LocalDateTime"),
 
@@ -122,17 +109,6 @@ public enum Difference {
 	TEXTS_IN_VIEW(
 			"Verbatim SQL reads this view as it is stored, where it takes a wide decimal for a text, so 9.5 can be greater than 100, and 1.0 differ from 1.00. "
 					+ "Let the driver translate the statement, or create the view again with /* verbatim */"),
-
-	ARRAY_AS_TEXT(
-			"This array is used as a text, which PostgreSQL refuses or does in another way. The statement sees its JSON, such as [\"a\",\"b\"]. "
-					+ "Use ANY, unnest or array_to_string, or declare the column as TEXT"),
-
-	DEFAULT_OF_ARRAY(
-			"The default of this column is no array, which PostgreSQL refuses. The column stores any value, as a TEXT does. For an array, write '{}'"),
-
-	WORD_AS_DEFAULT(
-			"The default of this column is a bare word, which PostgreSQL refuses. Rows get that word as a text, whatever the column's type. "
-					+ "Write a value of that type, or put the word in single quotes"),
 
 	RANGE_BOUNDS("The bounds of this frame may be calculated as doubles, so a row exactly on a bound can be missed. "
 			+ "Cast the sort key to a NUMERIC with at most six places, and write it in one window with a literal or parameter as the offset"),

@@ -32,7 +32,7 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
-import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -234,16 +234,15 @@ final class Retranslation {
 
 	private String translate(Clause clause, String sql) throws SQLException {
 		if (clause.is(Constraint.Kind.CHECK)) {
-			return new Clause(this.alteration.translate(TableDefinition.Item.read("CHECK (" + sql + ")"), null)
-				.constraints()
-				.get(0)).expression();
+			return new Clause(this.alteration.retranslate("CHECK (" + sql + ")", null).constraints().get(0))
+				.expression();
 		}
 		ColumnDraft generated = this.alteration.draft().column(clause.columns().get(0));
-		return Objects
-			.requireNonNull(this.alteration
-				.translateColumn(generated, TypeConversion.plainType(generated) + " GENERATED ALWAYS AS (" + sql + ")")
-				.clause(Constraint.Kind.GENERATED))
-			.expression();
+		String definition = Quoting.name(generated.name()) + " " + TypeConversion.plainType(generated)
+				+ " GENERATED ALWAYS AS (" + sql + ")";
+		ColumnDraft translated = new ColumnDraft(
+				Objects.requireNonNull(this.alteration.retranslate(definition, generated).column()));
+		return Objects.requireNonNull(translated.clause(Constraint.Kind.GENERATED)).expression();
 	}
 
 	private String describe(Clause clause) throws SQLException {

@@ -456,6 +456,18 @@ public final class TableAlteration {
 	 * @return what is stored, which is empty for an index
 	 */
 	TableDefinition.Item translate(TableDefinition.Item item, @Nullable ColumnDraft replaced) throws SQLException {
+		return translate(item, replaced, true);
+	}
+
+	/**
+	 * Translate a stored column or constraint again, without checking its types.
+	 */
+	TableDefinition.Item retranslate(String definition, @Nullable ColumnDraft replaced) throws SQLException {
+		return translate(TableDefinition.Item.read(definition), replaced, false);
+	}
+
+	private TableDefinition.Item translate(TableDefinition.Item item, @Nullable ColumnDraft replaced, boolean isNew)
+			throws SQLException {
 		DialectTable translated = DialectTable.of(name(), item, SchemaLookup.of(session()));
 		for (String statement : translated.before()) {
 			session().execute(statement);
@@ -466,8 +478,8 @@ public final class TableAlteration {
 			.stream()
 			.filter((column) -> column != replaced)
 			.forEach((column) -> types.put(column.name(), TypeConversion.plainType(column)));
-		return TableDefinition.Item.parse(
-				session().translate(TableDefinition.of(name(), TableDefinition.Item.parse(translated.sql())), types));
+		return TableDefinition.Item.parse(session()
+			.translate(TableDefinition.of(name(), TableDefinition.Item.parse(translated.sql())), types, isNew));
 	}
 
 	/**

@@ -8,9 +8,14 @@ import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
+import io.github.dqlite4j.jdbc.internal.functions.Operand;
+import io.github.dqlite4j.jdbc.internal.functions.Resolution.Match;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +73,31 @@ public record ParentKeys(StoredSchema catalog) {
 		if (fault != null) {
 			throw fault;
 		}
+		requireComparable(key, own);
+	}
+
+	/**
+	 * Refuse a key whose columns a join could not compare with those of its parent. A
+	 * UUID may be declared as bytes.
+	 */
+	private void requireComparable(ForeignKey key, TableDraft child) throws SQLException {
+		TableDraft parent = key.parent().equalsIgnoreCase(child.table().name()) ? child
+				: new TableDraft(this.catalog.get(key.parentName()).object());
+		List<String> targets = key.targets(parent);
+		for (int i = 0; i < targets.size(); i++) {
+			List<String> types = List.of(child.column(key.columns().get(i)).type(),
+					parent.column(targets.get(i)).type());
+			List<Operand> operands = types.stream()
+				.map(SqlType::declared)
+				.map((type) -> Operand.of((type.kind() == SqlType.Kind.BINARY) ? SqlType.UNKNOWN : type))
+				.toList();
+			if (Signatures.common(operands).match() == Match.NONE) {
+				throw SqlErrors.syntax(
+						"The foreign key " + key + " joins " + key.columns().get(i) + " with " + key.parent() + "."
+								+ targets.get(i) + ", which has another type. Give both the same type",
+						SqlState.DATATYPE_MISMATCH);
+			}
+		}
 	}
 
 	/**
@@ -78,6 +108,9 @@ public record ParentKeys(StoredSchema catalog) {
 		if (fault != null) {
 			throw fault;
 		}
+		// the key may still have the table as it was before its column was added
+		ObjectName child = new ObjectName(key.child().schema(), key.child().name());
+		requireComparable(key, new TableDraft(this.catalog.get(child).object()));
 	}
 
 	/**

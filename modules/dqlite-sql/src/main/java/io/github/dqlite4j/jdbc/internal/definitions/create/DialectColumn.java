@@ -25,6 +25,7 @@ import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.KnownTypes;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -33,8 +34,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
@@ -133,9 +134,6 @@ final class DialectColumn {
 
 	private String storedType() throws SQLException {
 		if (isArray()) {
-			if (isWrittenWithWord()) {
-				this.added.add("CONSTRAINT " + Quoting.name(ArrayType.TEXTUAL) + " CHECK (1)");
-			}
 			return arrayType();
 		}
 		String ofSerial = this.type.ofSerial();
@@ -157,6 +155,11 @@ final class DialectColumn {
 			return stored;
 		}
 		String plain = plainType();
+		if (this.type.name().contains("CHAR") && SqlType.declared(plain).size() == 0) {
+			throw SqlErrors.data(
+					"The type " + plain + " of " + this.name + " has no room. Give it a length of at least 1",
+					SqlState.INVALID_PARAMETER_VALUE);
+		}
 		if (KnownTypes.isUnknown(plain) && this.table.surroundings().createsTable()) {
 			throw SqlErrors.syntax(
 					"The type " + plain + " of " + this.table.name() + "." + this.name
@@ -174,22 +177,14 @@ final class DialectColumn {
 
 	/**
 	 * SQLite accepts {@code text array} as the name of a type, and stores any value. That
-	 * stays so for elements that an array can't have, and for a default that is no array.
+	 * stays so for elements that an array can't have.
 	 */
 	private boolean isArray() throws SQLException {
 		if (!isWrittenWithWord()) {
 			return this.type.array();
 		}
 		String words = this.type.name();
-		if (ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) == null && elementLabels().isEmpty()) {
-			return false;
-		}
-		if (this.column.defaultValue() instanceof Expression.Literal literal
-				&& literal.kind() != Expression.Literal.Kind.NULL && !literal.value().matches("(?s)\\s*[{\\[].*")) {
-			Difference.DEFAULT_OF_ARRAY.appliesTo(this.table.name() + "." + this.name);
-			return false;
-		}
-		return true;
+		return ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) != null || !elementLabels().isEmpty();
 	}
 
 	private boolean isWrittenWithWord() {
@@ -335,7 +330,8 @@ final class DialectColumn {
 		if (!value.place().isEmpty()) {
 			String stored = Defaults.stored(value, this.type);
 			if (Defaults.isBareWord(stored) && !Collations.isText(this.type) && !this.type.place().isEmpty()) {
-				Difference.WORD_AS_DEFAULT.appliesTo(this.table.name() + "." + this.name);
+				throw Unsupported.of("The bare word " + stored + " as the default of " + this.name,
+						"Write a value of its type, or put a text in single quotes");
 			}
 			this.edits.replace(value.place(), stored);
 			this.table.defaults().add(stored);

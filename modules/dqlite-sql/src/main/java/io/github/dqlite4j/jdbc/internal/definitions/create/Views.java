@@ -21,6 +21,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.NameChange;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
@@ -59,12 +60,13 @@ public final class Views {
 				(written.lacksAs() ? "AS " : "") + (written.empty() ? "SELECT * FROM (" + query + ") WHERE 0" : query));
 		String create = edits.text();
 		if (derived.view()) {
-			return (session) -> create(new StoredSchema(session), written.head(), WrittenView.marked(create));
+			return (session) -> create(new StoredSchema(session), written.head(), WrittenView.marked(create), query);
 		}
 		return create.equals(sql) ? null : (session) -> session.executeWithoutRules(create);
 	}
 
-	private static void create(StoredSchema catalog, Definition.Head head, String create) throws SQLException {
+	private static void create(StoredSchema catalog, Definition.Head head, String create, String query)
+			throws SQLException {
 		SchemaSession session = catalog.session();
 		ObjectName name = new ObjectName(head.temporary() ? "temp" : "main", head.name().text());
 		StoredTable old = (head.replaces() || head.conditional()) ? catalog.find(name) : null;
@@ -75,6 +77,8 @@ public final class Views {
 			throw SqlErrors.syntax(name.text() + " is a table, and no view. Drop it first, or choose another name",
 					SqlState.WRONG_OBJECT_TYPE);
 		}
+		// this analyzes the query, whose errors would only be logged once it is stored
+		session.columnNames(SchemaNames.parse(query).get(0));
 		String definition = session.editView(session.translate(create), NameChange.NONE);
 		if (old != null) {
 			replace(catalog, old, definition);

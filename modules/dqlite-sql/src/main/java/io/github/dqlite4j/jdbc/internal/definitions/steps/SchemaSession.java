@@ -32,8 +32,9 @@ public interface SchemaSession extends StoredStatements {
 	 * Return the text to store for a column or constraint.
 	 * @param part its tree, in the spelling of SQLite
 	 * @param others the declared types of the other columns of its table
+	 * @param isNew whether to check its types. A stored one keeps what was once accepted
 	 */
-	String translate(TableDefinition part, Map<String, String> others) throws SQLException;
+	String translate(TableDefinition part, Map<String, String> others, boolean isNew) throws SQLException;
 
 	/**
 	 * Return the text to store for a trigger or view.

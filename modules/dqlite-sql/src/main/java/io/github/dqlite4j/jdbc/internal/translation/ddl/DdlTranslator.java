@@ -8,13 +8,16 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
@@ -62,6 +65,21 @@ public final class DdlTranslator {
 	}
 
 	/**
+	 * Return whether a definition says IF NOT EXISTS, and does nothing. A script that
+	 * runs at each start may repeat what an earlier release has accepted.
+	 */
+	public boolean isSkipped(SqlStatement statement) throws SQLException {
+		Statement tree = StatementParser.read(statement.sql()).tree();
+		boolean conditional = switch (tree) {
+			case TableDefinition table -> table.head().conditional();
+			case Statement.Index index -> index.written().conditional();
+			case Definition.Trigger trigger -> trigger.head().conditional();
+			default -> false;
+		};
+		return conditional && new DefinitionCheck(this.catalog).exists(tree);
+	}
+
+	/**
 	 * Return the text for any statement but a table that is defined by a query.
 	 */
 	public String translate(SqlStatement statement) throws SQLException {
@@ -70,12 +88,25 @@ public final class DdlTranslator {
 		boolean translates = !verbatim && statement.parameterCount() == 0;
 		List<String> words = statement.words();
 		if (words.indexOf("TABLE") == 1 || words.indexOf("TABLE") == 2) {
-			return table(TableDefinition.parse(sql), Map.of(), translates);
+			TableDefinition table = TableDefinition.parse(sql);
+			if (translates) {
+				new DefinitionCheck(this.catalog).check(table);
+			}
+			return table(table, Map.of(), translates);
 		}
 		boolean creates = translates && words.get(0).equals("CREATE");
 		String named = creates ? Placeholders.numbered(sql, true) : sql;
 		String plain = creates ? new DependentObjects(this.catalog, this.stored).definition(named) : named;
 		return (plain.equals(named) && words.contains("VIEW")) ? TextCasts.replace(named) : plain;
+	}
+
+	/**
+	 * Refuse a column or constraint that ALTER TABLE adds, if a statement with its
+	 * expressions would be refused.
+	 * @param others the declared types of the other columns
+	 */
+	public void check(TableDefinition part, Map<String, String> others) throws SQLException {
+		new DefinitionCheck(this.catalog).part(part, others);
 	}
 
 	/**
@@ -120,16 +151,24 @@ public final class DdlTranslator {
 				}
 			}
 		}
-		List<Expression> ofTypes = definition.columns()
-			.stream()
-			.flatMap((column) -> Stream.ofNullable(EnumArrayColumn.checkOf(column)))
-			.flatMap((check) -> Stream.ofNullable(check.expression()))
-			.toList();
+		List<Place> ofTypes = checksOfTypes(definition);
 		for (Expression check : definition.checks()) {
-			if (ofTypes.stream().noneMatch((own) -> own.place().equals(check.place()))) {
+			if (!ofTypes.contains(check.place())) {
 				text.put(check, this.stored.ofRow(check, table, null));
 			}
 		}
+	}
+
+	/**
+	 * Return the checks that the driver has written in plain SQLite for arrays of enums.
+	 */
+	static List<Place> checksOfTypes(TableDefinition definition) {
+		return definition.columns()
+			.stream()
+			.flatMap((column) -> Stream.ofNullable(EnumArrayColumn.checkOf(column)))
+			.flatMap((check) -> Stream.ofNullable(check.expression()))
+			.map(Expression::place)
+			.toList();
 	}
 
 }

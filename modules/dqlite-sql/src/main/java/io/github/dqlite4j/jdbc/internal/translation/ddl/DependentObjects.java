@@ -85,6 +85,7 @@ record DependentObjects(Catalog catalog, StoredSql stored) {
 		if (!needsTables(parsed)) {
 			return sql;
 		}
+		new DefinitionCheck(this.catalog).check(parsed.tree());
 		if (parsed.tree() instanceof Definition.Trigger trigger) {
 			return trigger(sql, trigger);
 		}
@@ -136,9 +137,6 @@ record DependentObjects(Catalog catalog, StoredSql stored) {
 			}
 		}
 		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {
-			if (part == index.where()) {
-				this.stored.checkTypes(part.place().text(), table);
-			}
 			this.stored.noteBooleanAsText(part, table);
 			String cast = (index.unique() || part == index.where()) ? null
 					: IndexedExpressions.ofCast(part, StoredSql.scope(table));

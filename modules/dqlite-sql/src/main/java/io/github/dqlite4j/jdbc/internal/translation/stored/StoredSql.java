@@ -101,7 +101,6 @@ public final class StoredSql {
 	 */
 	public String ofRow(Expression written, Table table, Table.@Nullable Column column) throws SQLException {
 		String sql = Placeholders.numbered(written.place().text(), true);
-		checkTypes(sql, table);
 		String exact = exact(context(Use.TABLE), sql, written.place(), table, column);
 		if (exact != null) {
 			return exact;
@@ -143,16 +142,6 @@ public final class StoredSql {
 		}
 		Value value = context.byPostgresRules(() -> new Expressions(context, scope(table)).of(expression));
 		return stored(context, value, part, column);
-	}
-
-	/**
-	 * Warn of operands of the wrong type, as in {@code CHECK (made > 1900000000)}.
-	 */
-	public void checkTypes(String sql, Table table) throws SQLException {
-		Expression expression = StatementParser.expression(DialectRewriter.expression(sql));
-		if (expression != null) {
-			context(Use.TABLE).analysis().add(expression, Namespace.of(RowType.of(table), table.name()));
-		}
 	}
 
 	/**
