@@ -53,9 +53,9 @@ class DifferenceTests {
 			select id from item for update wait 1                                 |
 			set statement_timeout = 0; set lock_timeout to '0ms'                  |
 			set lock_timeout to default; reset statement_timeout                  |
-			create table t (a int unique deferrable initially deferred)           | : Only foreign keys
-			create table t (a int, unique (a) deferrable)                         | : Only foreign keys
-			alter table given add unique (n) deferrable initially deferred        | : Only foreign keys
+			create table t (a int primary key deferrable initially deferred)      | : Only foreign keys
+			create table t (a int, primary key (a) deferrable)                    | : Only foreign keys
+			alter table given add unique (n) deferrable initially deferred        |
 			create table t (a int references tree deferrable initially deferred)  |
 			select sqrt(price) from item                                          | sqrt: Roots
 			select ?[float 0.1]::text                                             | A double: Its last digits

@@ -3,6 +3,7 @@ package io.github.dqlite4j.internal.catalog;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
@@ -21,6 +22,11 @@ public record SchemaObject(String schema, String type, String name, String table
 	 * Follows the name of an index that stands for a unique constraint.
 	 */
 	public static final String CONSTRAINT = " /* constraint */";
+
+	/**
+	 * Follows the name of an index that stands for a DEFERRABLE unique constraint.
+	 */
+	public static final String DEFERRABLE = " /* deferrable */" + CONSTRAINT;
 
 	/**
 	 * Follows the name of a unique index that could be taken for a constraint, and is
@@ -98,11 +104,12 @@ public record SchemaObject(String schema, String type, String name, String table
 	 * Return whether it is an index that is known to stand for a unique constraint.
 	 */
 	public boolean isConstraint() {
-		return mark().equals(CONSTRAINT);
+		return mark().endsWith(CONSTRAINT);
 	}
 
 	/**
-	 * Return {@link #CONSTRAINT}, {@link #NO_CONSTRAINT} or an empty text.
+	 * Return {@link #CONSTRAINT}, {@link #DEFERRABLE}, {@link #NO_CONSTRAINT} or an empty
+	 * text.
 	 */
 	public String mark() {
 		return markIn(this.sql);
@@ -112,8 +119,10 @@ public record SchemaObject(String schema, String type, String name, String table
 	 * Return the {@link #mark()} of a CREATE INDEX.
 	 */
 	public static String markIn(String definition) {
-		return definition.contains(CONSTRAINT + " ON ") ? CONSTRAINT
-				: definition.contains(NO_CONSTRAINT + " ON ") ? NO_CONSTRAINT : "";
+		return Stream.of(DEFERRABLE, CONSTRAINT, NO_CONSTRAINT)
+			.filter((mark) -> definition.contains(mark + " ON "))
+			.findFirst()
+			.orElse("");
 	}
 
 	/**

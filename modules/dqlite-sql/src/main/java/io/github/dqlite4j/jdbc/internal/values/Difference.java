@@ -45,7 +45,7 @@ public enum Difference {
 			+ "Lock the rows of a table by a plain query, and give an advisory lock a number or hashtext(text)"),
 
 	DEFERRED_KEY(
-			"Only foreign keys can be deferred. A unique key is checked for each row, so swapping two values fails. "
+			"Only foreign keys can be deferred. A primary key is checked for each row, so swapping two values fails. "
 					+ "Give one of the rows an unused value first"),
 
 	AS_WRITTEN(

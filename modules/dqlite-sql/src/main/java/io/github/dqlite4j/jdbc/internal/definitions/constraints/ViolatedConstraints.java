@@ -106,7 +106,7 @@ public final class ViolatedConstraints {
 					.orElse(null);
 				return (key != null) ? ofKey(key) : null;
 			}
-			return (index != null) ? DUPLICATE + nameOfIndex(index) : null;
+			return (index != null) ? duplicateIn(index) : null;
 		}
 		List<SchemaObject> partial = new ArrayList<>();
 		for (SchemaObject object : this.catalog.objects("instr(?, tbl_name || '.') = 1", subject)) {
@@ -119,7 +119,7 @@ public final class ViolatedConstraints {
 			}
 			else if (object.isUniqueIndex() && lists(subject, object, StoredIndex.of(object).columns())) {
 				if (StoredIndex.of(object).tree().where() == null) {
-					return DUPLICATE + nameOfIndex(object);
+					return duplicateIn(object);
 				}
 				partial.add(object);
 			}
@@ -131,6 +131,12 @@ public final class ViolatedConstraints {
 	private static boolean lists(String subject, SchemaObject object, List<String> columns) {
 		return subject.equalsIgnoreCase(
 				columns.stream().map((column) -> object.table() + "." + column).collect(Collectors.joining(", ")));
+	}
+
+	private static String duplicateIn(SchemaObject index) {
+		return DUPLICATE + nameOfIndex(index) + (index.mark().equals(SchemaObject.DEFERRABLE)
+				? ". Although it is DEFERRABLE, it is checked after each row here: to exchange values, give one of the rows an unused value first"
+				: "");
 	}
 
 	private static String nameOfIndex(SchemaObject index) {

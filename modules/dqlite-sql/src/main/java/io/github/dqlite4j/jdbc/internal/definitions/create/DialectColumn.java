@@ -10,7 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
@@ -97,6 +96,11 @@ final class DialectColumn {
 			this.edits.replace(this.type.place(), withDeclaration(storedType()));
 		}
 		for (Constraint clause : this.column.constraints()) {
+			if (clause.detail() instanceof Constraint.Key key && DialectConstraint.becomesIndex(clause, key)) {
+				DialectConstraint.addIndex(clause, key, this.table);
+				this.edits.remove(clause.place());
+				continue;
+			}
 			DialectConstraint.label(clause, this.edits);
 			translate(clause);
 			DialectConstraint.options(clause, this.edits, this.refers);
@@ -378,14 +382,7 @@ final class DialectColumn {
 	}
 
 	private void translateKey(Constraint clause, Constraint.Key key) {
-		if (key.nullsEqual()) {
-			this.table.after()
-				.add("CREATE UNIQUE INDEX " + Quoting.name(this.table.name() + "_" + this.name + "_key")
-						+ SchemaObject.CONSTRAINT + " ON " + Quoting.name(this.table.name()) + " ("
-						+ Quoting.identifier(this.name) + ") NULLS NOT DISTINCT");
-			this.edits.remove(clause.main());
-		}
-		else if (key.foreign()) {
+		if (key.foreign()) {
 			this.edits.replace(clause.main(), (clause.kind() == Constraint.Kind.UNIQUE) ? "UNIQUE" : "PRIMARY KEY");
 		}
 	}

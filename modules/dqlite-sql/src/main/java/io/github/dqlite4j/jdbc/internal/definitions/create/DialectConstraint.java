@@ -47,7 +47,7 @@ final class DialectConstraint {
 								+ "s.room = NEW.room AND s.id <> NEW.id AND …) THEN RAISE EXCEPTION …; END IF. See docs/definitions.md");
 			}
 			if (constraint.detail() instanceof Constraint.Key key && becomesIndex(constraint, key)) {
-				addIndex(constraint, key);
+				addIndex(constraint, key, this.table);
 				this.edits.remove(constraint.place());
 			}
 			else {
@@ -133,29 +133,40 @@ final class DialectConstraint {
 		reference.parentColumns().forEach(edits::quote);
 	}
 
-	private static boolean becomesIndex(Constraint constraint, Constraint.Key key) {
-		return !key.terms().isEmpty()
-				&& (constraint.kind() == Constraint.Kind.INDEX || constraint.kind() == Constraint.Kind.UNIQUE
-						&& (key.nullsEqual() || !key.terms().stream().allMatch(Term::isWholeColumn)));
+	/**
+	 * Return whether a key is stored as an index, which is created after its table. That
+	 * of a deferrable one can have a mark.
+	 */
+	static boolean becomesIndex(Constraint constraint, Constraint.Key key) {
+		return !constraint.columns().isEmpty() && (constraint.kind() == Constraint.Kind.INDEX
+				|| constraint.kind() == Constraint.Kind.UNIQUE && (key.nullsEqual() || isDeferrable(constraint)
+						|| !key.terms().stream().allMatch(Term::isWholeColumn)));
 	}
 
-	private void addIndex(Constraint constraint, Constraint.Key key) {
+	private static boolean isDeferrable(Constraint constraint) {
+		return constraint.has(Constraint.Option.Kind.DEFERRABLE) || constraint.has(Constraint.Option.Kind.DEFERRED)
+				|| constraint.has(Constraint.Option.Kind.INITIALLY_DEFERRED);
+	}
+
+	static void addIndex(Constraint constraint, Constraint.Key key, TableContext table) {
 		boolean unique = constraint.kind() == Constraint.Kind.UNIQUE;
-		String index = Objects.requireNonNullElse(constraint.name(),
-				key.name().isEmpty() ? new IndexTerm(key.terms().get(0)).label() : key.name());
-		String stored = (unique && constraint.label() != null) ? index
-				: key.nullsEqual()
-						? ConstraintNames.shortened(this.table.name(),
-								key.terms().stream().map(Term::name).collect(Collectors.joining("_")), "key")
-						: this.table.name() + "." + index;
-		this.table.after()
-			.add("CREATE " + (unique ? "UNIQUE " : key.search() ? "FULLTEXT " : "") + "INDEX " + Quoting.name(stored)
-					+ (unique ? SchemaObject.CONSTRAINT : "") + " ON " + Quoting.name(this.table.name())
-					+ key.terms()
-						.stream()
-						.map((term) -> term.place().text())
-						.collect(Collectors.joining(", ", " (", ")"))
+		String mark = !unique ? "" : isDeferrable(constraint) ? SchemaObject.DEFERRABLE : SchemaObject.CONSTRAINT;
+		String terms = key.terms().isEmpty() ? Quoting.identifier(constraint.columns().get(0))
+				: key.terms().stream().map((term) -> term.place().text()).collect(Collectors.joining(", "));
+		table.after()
+			.add("CREATE " + (unique ? "UNIQUE " : key.search() ? "FULLTEXT " : "") + "INDEX "
+					+ Quoting.name(indexName(constraint, key, table.name())) + mark + " ON "
+					+ Quoting.name(table.name()) + " (" + terms + ")"
 					+ (key.nullsEqual() ? " NULLS NOT DISTINCT" : ""));
+	}
+
+	private static String indexName(Constraint constraint, Constraint.Key key, String table) {
+		if (constraint.name() == null && (key.nullsEqual() || isDeferrable(constraint))) {
+			return ConstraintNames.shortened(table, String.join("_", constraint.columns()), "key");
+		}
+		String name = Objects.requireNonNullElseGet(constraint.name(),
+				() -> key.name().isEmpty() ? new IndexTerm(key.terms().get(0)).label() : key.name());
+		return (constraint.kind() == Constraint.Kind.UNIQUE && constraint.label() != null) ? name : table + "." + name;
 	}
 
 	private void translateKey(Constraint constraint, Constraint.Key key, boolean nameless) throws SQLException {

@@ -8,6 +8,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
@@ -31,6 +34,7 @@ public final class UpsertTargets {
 	}
 
 	public static void put(Splice text, Statement.Upsert upsert, Table table) throws SQLException {
+		refuseDeferrable(upsert.key(), table);
 		if (!putSortKeys(text, upsert, table)
 				&& upsert.key().stream().allMatch((term) -> term instanceof Expression.Name)) {
 			putNullsAsEqual(text, upsert.key(), table);
@@ -43,6 +47,25 @@ public final class UpsertTargets {
 		Expression condition = upsert.condition();
 		if (condition != null) {
 			putCondition(text, upsert.key(), condition, table);
+		}
+	}
+
+	/**
+	 * An upsert without a key concerns all unique keys.
+	 */
+	private static void refuseDeferrable(List<Expression> key, Table table) throws SQLException {
+		for (Statement.Index index : table.indexes()) {
+			boolean concerned = key.isEmpty() || key.size() == index.list().size() && index.list()
+				.stream()
+				.allMatch((term) -> key.stream()
+					.anyMatch((part) -> part instanceof Expression.Name name
+							&& name.name().equalsIgnoreCase(term.name())));
+			if (concerned && SchemaObject.markIn(index.written().body().sql()).equals(SchemaObject.DEFERRABLE)) {
+				throw SqlErrors.state(
+						"ON CONFLICT can't use the deferrable constraint " + index.name()
+								+ ". Name another key, or add that one again without DEFERRABLE",
+						SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+			}
 		}
 	}
 
