@@ -62,6 +62,11 @@ enum Difference {
 	INDEX_NAMES,
 
 	/**
+	 * A view does not prevent the change of a column's type, and follows it.
+	 */
+	TYPE_BELOW_VIEW,
+
+	/**
 	 * Times keep nanoseconds, unless their column has a precision. Generated ones have
 	 * microseconds.
 	 */

@@ -187,7 +187,9 @@ final class Histories implements Script {
 		String column = column(table);
 		return switch (this.dice.below(7)) {
 			case 0 -> "drop column " + column(table, "nspdmb") + this.dice.of("", " cascade");
-			case 1 -> "alter column " + column + " type " + type(column);
+			// see Difference.TYPE_BELOW_VIEW
+			case 1 -> existing(VIEWS).isEmpty() ? "alter column " + column + " type " + type(column)
+					: "add column " + newColumn();
 			case 2 -> "alter column " + column + this.dice.of(" set not null", " drop not null");
 			case 3 -> "alter column " + column + this.dice.of(" set default " + value(column), " drop default");
 			default -> "add column " + newColumn();
@@ -251,7 +253,7 @@ final class Histories implements Script {
 			.mapToObj((row) -> given.stream().map(this::value).collect(Collectors.joining(", ", "(", ")")))
 			.collect(Collectors.joining(", "));
 		return "insert into " + table + " (" + String.join(", ", given) + ") values " + rows
-				+ this.dice.of("", " on conflict do nothing");
+				+ this.dice.of("", " on conflict (id) do nothing");
 	}
 
 	private Step transaction() {

@@ -2,8 +2,10 @@ package io.github.dqlite4j.oracle;
 
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -77,6 +79,22 @@ final class IllTypedStatements implements Script {
 			"create table u (n {int|numeric(6,2)|boolean|date|uuid|text[]|varchr(9)} default {£|word})",
 			"create table u (n {int|text|uuid|date} references t)");
 
+	/**
+	 * What PostgreSQL refuses and we may accept, with how PostgreSQL spells it.
+	 */
+	private static final List<Spelling> SINGLE_MEANINGS = List.of(
+			// a parameter takes the type of its place, like a literal
+			new Spelling(".*", "\\?\\{(?:String|UUID|LocalDate|LocalDateTime) (.*?)}", "'$1'"),
+			new Spelling("(insert|update) .*", "\\?\\{\\w+ (.*?)}", "'$1'"),
+			new Spelling(".*", "\\?\\{String ([\\d.]+)}", "$1"),
+			// 0 and 1 are false and true
+			new Spelling(".*", "\\?\\{Integer 1}|(?<![\\d.'-]|qty [>+] |then |name, )\\b1\\b(?![.'%])", "true"),
+			new Spelling(".*", "(?<![\\d.'-]|>> |or id > )\\b0\\b(?![.',]\\d|')", "false"),
+			new Spelling(".*", "\\?\\{Boolean true}|(?<!is |Boolean )\\btrue\\b", "1"),
+			// a label is its text, unless its order counts
+			new Spelling("(?!.*( [<>]=? |between|greatest|max\\(mood)).*", "\\bmood\\b", "mood::text"),
+			new Spelling(".*", "max\\(ref\\)", "max(ref::text)"), new Spelling(".*", "distinct id from", "id from"));
+
 	private static final Pattern CHOICE = Pattern.compile("(?<!\\?)\\{((?:[^{}]|\\?\\{[^}]*})*)}");
 
 	private static final Pattern PLACE = Pattern.compile("[§¤¢£]");
@@ -109,7 +127,7 @@ final class IllTypedStatements implements Script {
 		String chosen = CHOICE.matcher(form)
 			.replaceAll((choice) -> Matcher.quoteReplacement(this.dice.of(choice.group(1).split("\\|", -1))));
 		String sql = PLACE.matcher(chosen).replaceAll((place) -> Matcher.quoteReplacement(operand(place.group())));
-		return new Step(form, List.of(sql, Step.ROLLBACK), List.of(meaning(sql)));
+		return new Step(form, List.of(sql, Step.ROLLBACK), meanings(sql));
 	}
 
 	private String operand(String place) {
@@ -122,13 +140,24 @@ final class IllTypedStatements implements Script {
 	}
 
 	/**
-	 * A {@code String} parameter takes the type of its place, like a literal. So do 0 and
-	 * 1 beside a boolean.
+	 * Return the statement with each combination of {@link #SINGLE_MEANINGS} spelled out.
 	 */
-	private static String meaning(String sql) {
-		String typeless = sql.replaceAll("\\?\\{String (.*?)}", "'$1'");
-		return sql.matches(".*(active|\\(qty > 1\\)|boolean).*") ? typeless.replace("?{Integer 1}", "1")
-			.replaceAll("(?<=[^>,] |[(\\w'], |\\() ?\\b([01])\\b(?![.'])", "'$1'") : typeless;
+	private static List<String> meanings(String sql) {
+		Set<String> meanings = new LinkedHashSet<>(List.of(sql));
+		for (Spelling spelling : SINGLE_MEANINGS) {
+			if (sql.matches(spelling.statements())) {
+				meanings.addAll(meanings.stream()
+					.map((text) -> text.replaceAll(spelling.written(), spelling.meant()))
+					.toList());
+			}
+		}
+		return meanings.stream().skip(1).toList();
+	}
+
+	/**
+	 * A replacement in the statements that match a regular expression.
+	 */
+	private record Spelling(String statements, String written, String meant) {
 	}
 
 }

@@ -68,7 +68,19 @@ final class ScriptSession implements AutoCloseable {
 		return answer(statements, false);
 	}
 
-	Answer answer(List<String> statements, boolean commits) throws SQLException {
+	/**
+	 * Return whether one of the meanings of a step has an answer.
+	 */
+	boolean mayMean(Step step, Answer answer) throws SQLException {
+		for (String meaning : step.meanings()) {
+			if (answer(List.of(meaning), false).equals(answer)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private Answer answer(List<String> statements, boolean commits) throws SQLException {
 		List<List<String>> rows = new ArrayList<>();
 		try {
 			for (String statement : statements) {

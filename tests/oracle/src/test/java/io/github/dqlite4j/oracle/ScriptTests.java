@@ -79,8 +79,7 @@ class ScriptTests {
 				Answer actual = ours.answer(step);
 				Answer expected = actual.isRefusal() ? oracle.rehearse(step) : oracle.answer(step);
 				Verdict verdict = Verdict.of(expected, actual);
-				if (verdict.outcome() == Outcome.DIFFERENT && expected.isRefusal() && !step.commits()
-						&& oracle.answer(step.meaning(), false).equals(actual)) {
+				if (verdict.outcome() == Outcome.DIFFERENT && expected.isRefusal() && oracle.mayMean(step, actual)) {
 					verdict = new Verdict(Outcome.MEANT, Difference.SINGLE_MEANING.name());
 				}
 				report.add(verdict);

@@ -8,15 +8,14 @@ import java.util.List;
  * @param kind what it tries, which groups the findings
  * @param statements its statements, with each parameter written as {@code ?{String x}}.
  * It is committed unless the last one is {@code rollback}
- * @param meaning how PostgreSQL spells the only meaning that the statements can have if
- * it refuses their types
+ * @param meanings how PostgreSQL spells what an ill-typed statement may mean here
  */
-record Step(String kind, List<String> statements, List<String> meaning) {
+record Step(String kind, List<String> statements, List<String> meanings) {
 
 	static final String ROLLBACK = "rollback";
 
 	Step(String kind, List<String> statements) {
-		this(kind, statements, statements);
+		this(kind, statements, List.of());
 	}
 
 	static Step of(String kind, String... statements) {
