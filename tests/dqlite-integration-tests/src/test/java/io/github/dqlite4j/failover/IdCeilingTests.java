@@ -12,8 +12,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -142,6 +144,22 @@ class IdCeilingTests extends ReplayCluster {
 			writer.get();
 		}
 		assertThat(told).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void deletedDatabaseLeavesNoCeiling() throws Exception {
+		NodeProcess node = this.nodes.single();
+		String url = "jdbc:dqlite://" + node.address() + "/gone";
+		Sql.execute(url, "CREATE TABLE t (id SERIAL PRIMARY KEY)");
+		insertAndRollBack(url);
+		try (RawClient ceilings = new RawClient(node.address()).open(Request.IDS_DATABASE)) {
+			assertThat(ceilings.values("SELECT * FROM ceiling")).containsExactly("gone", "t", 33L);
+			try (RawClient client = new RawClient(node.address()).open("gone")) {
+				client.exec("BEGIN IMMEDIATE; PRAGMA delete_database; COMMIT");
+			}
+			Awaiting.until("the ceiling is deleted", Awaiting.SOON,
+					() -> ceilings.values("SELECT * FROM ceiling").isEmpty());
+		}
 	}
 
 	@Test
