@@ -115,6 +115,17 @@ class LostRowTests {
 	}
 
 	@Test
+	void triggerThatChangesAKeyBeforeTheUpdateLosesNoRow() throws SQLException {
+		Connection versioned = tag("""
+				CREATE TABLE t (id INTEGER PRIMARY KEY, n TEXT, k INT DEFAULT 1, UNIQUE (n, k));
+				CREATE TRIGGER first BEFORE UPDATE OF n ON t BEGIN UPDATE t SET k = 1 WHERE id = old.id; END""");
+		run(node.connect("?verbatim=true"), "UPDATE t SET k = 2 WHERE id = 2",
+				"UPDATE OR REPLACE t SET n = 'a' WHERE id = 2");
+		assertThat(query(versioned, ROWS.formatted(""))).containsExactly("2 a");
+		assertKept(versioned);
+	}
+
+	@Test
 	void rowOutsideAPartialIndexIsNotCalculated() throws SQLException {
 		Connection versioned = tag("""
 				CREATE TABLE t (id INTEGER PRIMARY KEY, n TEXT);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A search may find too many rows, because an image that equals its row is no change. So
  * the last one finds all rows if the trigger can't know a value yet: REPLACE puts the
- * default in place of a NULL only later, and a generated ID is -1 until then.
+ * default in place of a NULL only later, a generated ID is -1 until then, and another
+ * trigger may change the row before its update.
  */
 final class DisplacedRows {
 
@@ -49,6 +51,8 @@ final class DisplacedRows {
 	private final Set<Column> operands = new LinkedHashSet<>();
 
 	private final @Nullable String rowid;
+
+	private final boolean changesBeforeUpdate;
 
 	/**
 	 * Read the keys of a table.
@@ -71,6 +75,23 @@ final class DisplacedRows {
 				table);
 		indexes.values().forEach(this::addSearch);
 		addSearchForUnknownValues();
+		this.changesBeforeUpdate = database.strings(
+				"SELECT sql FROM main.sqlite_schema WHERE type = 'trigger' AND tbl_name = ? COLLATE NOCASE AND name NOT GLOB 'vc_*'",
+				table)
+			.stream()
+			.anyMatch(this::assignsKeyBeforeUpdate);
+	}
+
+	private boolean assignsKeyBeforeUpdate(String trigger) {
+		List<SqlToken> tokens = SqlTokens.all(trigger);
+		List<SqlToken> event = tokens.stream().takeWhile((token) -> !token.is("ON")).toList();
+		if (event.stream().anyMatch((token) -> token.is("AFTER"))
+				|| event.stream().noneMatch((token) -> token.is("UPDATE"))) {
+			return false;
+		}
+		return IntStream.range(event.size() + 1, tokens.size() - 1)
+			.filter((i) -> tokens.get(i + 1).is('=') && (tokens.get(i - 1).is("SET") || tokens.get(i - 1).is(',')))
+			.anyMatch((i) -> columnsIn(tokens.get(i).text()).stream().anyMatch(this.inputs::contains));
 	}
 
 	private @Nullable String rowid() {
@@ -180,8 +201,15 @@ final class DisplacedRows {
 	/**
 	 * Return the conditions that together hold for each row that {@code new} displaces.
 	 */
-	List<String> searches() {
+	List<String> ofInsert() {
 		return this.searches;
+	}
+
+	/**
+	 * Return the same for an update that {@link #keyChanges changes a key}.
+	 */
+	List<String> ofUpdate() {
+		return this.changesBeforeUpdate ? List.of("1") : this.searches;
 	}
 
 	/**

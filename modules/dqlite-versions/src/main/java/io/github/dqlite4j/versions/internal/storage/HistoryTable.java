@@ -66,7 +66,7 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 			INSERT INTO vc_d_{n} (vc_old, {all: #}) VALUES (1, {all: old.#}) {hold}; END""", """
 			CREATE TRIGGER vc_{n}_u BEFORE UPDATE ON {table} BEGIN
 			INSERT INTO vc_d_{n} (vc_old, {all: #}) VALUES (1, {all: old.#}) {hold}; END""", """
-			CREATE TRIGGER vc_{n}_v BEFORE UPDATE ON {table} WHEN {moved} BEGIN {keep}
+			CREATE TRIGGER vc_{n}_v BEFORE UPDATE ON {table} WHEN {moved} BEGIN {keepMoved}
 			INSERT INTO vc_d_{n} (vc_old, {key: #}) SELECT 0, {key: new.#} WHERE NOT ({key and: new.# IS old.#})
 				AND NOT EXISTS (SELECT 1 FROM {table} t WHERE {key and: t.# = new.#}) {hold}; END""", """
 			CREATE TRIGGER vc_{n}_b BEFORE INSERT ON {table} BEGIN {allKeys}{keep} END""", """
@@ -251,12 +251,14 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	}
 
 	private Stream<String> triggers(DisplacedRows displaced) {
+		Map<String, String> parts = Map.of("keep", keep(displaced.ofInsert()), "keepMoved", keep(displaced.ofUpdate()),
+				"moved", displaced.keyChanges());
+		return TRIGGERS.stream().map((trigger) -> fill(trigger, parts));
+	}
+
+	private String keep(List<String> searches) {
 		String store = fill(KEEP);
-		String keep = displaced.searches()
-			.stream()
-			.map((search) -> store + search + " " + HOLD + ";")
-			.collect(Collectors.joining());
-		return TRIGGERS.stream().map((trigger) -> fill(trigger, Map.of("keep", keep, "moved", displaced.keyChanges())));
+		return searches.stream().map((search) -> store + search + " " + HOLD + ";").collect(Collectors.joining());
 	}
 
 	/**

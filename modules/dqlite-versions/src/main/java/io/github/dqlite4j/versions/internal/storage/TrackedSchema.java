@@ -334,7 +334,7 @@ public final class TrackedSchema {
 				}
 			}
 		}
-		followIndexes(missing);
+		followKeys(missing);
 		renewInsertTriggers();
 		Set<String> redefined = redefined();
 		redefined.retainAll(tables);
@@ -342,15 +342,17 @@ public final class TrackedSchema {
 	}
 
 	/**
-	 * Let the triggers of attached tables search the indexes among some new definitions.
+	 * Adapt the triggers of attached tables to those of some new definitions that decide
+	 * their {@link DisplacedRows}: indexes, and triggers that write to their own table.
 	 */
-	private void followIndexes(List<SchemaObject> created) throws SQLException {
-		Set<String> indexed = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+	private void followKeys(List<SchemaObject> created) throws SQLException {
+		Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		created.stream()
-			.filter((object) -> object.type().equals("index"))
-			.forEach((index) -> indexed.add(index.table()));
-		for (SchemaObject table : indexed.isEmpty() ? Set.<SchemaObject>of() : live()) {
-			if (table.history() != 0 && indexed.contains(table.name())) {
+			.filter((object) -> object.type().equals("index") || object.type().equals("trigger")
+					&& VirtualTable.writtenBy(object.sql()).stream().anyMatch(object.table()::equalsIgnoreCase))
+			.forEach((object) -> tables.add(object.table()));
+		for (SchemaObject table : tables.isEmpty() ? Set.<SchemaObject>of() : live()) {
+			if (table.history() != 0 && tables.contains(table.name())) {
 				renewTriggers(table.name(), table.history());
 			}
 		}
