@@ -312,7 +312,8 @@ public final class Expressions {
 		if (value.is(Kind.ARRAY) || ArrayType.isWritten(declared)) {
 			return ArrayValues.cast(this.context, value, declared);
 		}
-		if (Casts.needsExactCast(this.context, value, declared)) {
+		// this stored view of the versions takes the leading digits of a trigger's name
+		if (Casts.needsExactCast(this.context, value, declared) && !this.scope.isInView("vc_live")) {
 			return Casts.exactCast(this.context, value, declared);
 		}
 		return Casts.isOfOtherDatabase(declared, type) ? Casts.unchanged(this.context, value, declared) : Casts
