@@ -97,6 +97,9 @@ class DeclaredKeyTests {
 		refuses("23502", "insert into v (n) values (1)");
 		execute("insert into v values (3, 1)", "insert into source values (2)");
 		assertThat(rows("select id from t order by id")).isEqualTo("3 7");
+		execute("create trigger keep after update on source begin insert into t values (new.n, 0); end",
+				"alter table source alter n type numeric(20, 0)", "update source set n = 9");
+		refuses("23502", "update source set n = null");
 		execute("create table given (id int primary key, n int)");
 		assertThatExceptionOfType(SQLException.class)
 			.isThrownBy(() -> execute(
@@ -205,6 +208,11 @@ class DeclaredKeyTests {
 			assertThat(JDBCType.valueOf(column.getInt("DATA_TYPE"))).isEqualTo(type);
 			assertThat(column.getString("IS_AUTOINCREMENT")).isEqualTo(generated);
 			assertThat(column.getString("IS_NULLABLE")).isEqualTo("NO");
+		}
+		try (ResultSet column = this.connection.getMetaData().getColumns(null, null, "v", "id")) {
+			assertThat(column.next()).isTrue();
+			assertThat(JDBCType.valueOf(column.getInt("DATA_TYPE")))
+				.isEqualTo(InProcessNode.isDevelopment() ? JDBCType.INTEGER : type);
 		}
 		assertThat(rows("select data_type from information_schema.columns where table_name = 't'")).isEqualTo(name);
 		assertThat(rows("select conname from pg_constraint")).isEqualTo("t_pkey");

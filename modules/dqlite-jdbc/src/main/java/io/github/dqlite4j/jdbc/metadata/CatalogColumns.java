@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -31,10 +32,10 @@ public final class CatalogColumns {
 	 * no index: {@code INTEGER
 	 * PRIMARY KEY DESC} and {@code WITHOUT ROWID} tables have one.
 	 */
-	private static final String DECLARED = CatalogQuery.OBJECTS + MetadataQueries.TABLE_TEXTS
+	private static final String STORED = CatalogQuery.OBJECTS + MetadataQueries.TABLE_TEXTS
 			+ """
-					, stored as (
-						select o.name as table_name, o.schema as schema, o.kind as kind, x.cid as cid, x.name as name, trim(x.type) as type,
+					, stored as materialized (
+						select o.name as table_name, o.schema as schema, o.kind as kind, x.cid as cid, x.name as name, <type> as type,
 							x.dflt_value as default_value, x.pk as pk, x.hidden as hidden, x."notnull" as not_null,
 							upper(x.type) = 'INTEGER' and x.pk > 0 and not exists (
 								select 1 from pragma_index_list(o.name, o.schema) i where i.origin = 'pk') as is_rowid,
@@ -42,12 +43,28 @@ public final class CatalogColumns {
 						from objects o cross join pragma_table_xinfo(o.name, o.schema) x
 						where o.readable and x.hidden <> 1""";
 
+	private static final String DECLARED = STORED.replace("<type>", "trim(x.type)");
+
+	/**
+	 * The same with the declared type for a view's column that shows a key, which the
+	 * engine calls {@code INTEGER}.
+	 */
+	private static final String DECLARED_IN_VIEWS = STORED.replace("<type>", """
+			ifnull(iif(o.kind = 'view' and x.type = 'INTEGER', (
+				select upper(substr(mark, 1, instr(mark, ' ') - 1)) from (
+					select substr(t.sql, instr(t.sql, '%1$s') + length('%1$s')) as mark
+					from json_each(dqlite_columns(format('select * from "%%w"."%%w"', o.schema, o.name))) c
+						cross join texts t cross join pragma_table_info(t.name, t.schema) k
+					where c.key = x.cid and t.schema = c.value ->> 0 and t.name = c.value ->> 1
+						and instr(t.sql, '%1$s') and k.name = c.value ->> 2 and k.pk)), null), trim(x.type))"""
+		.formatted(DeclaredId.KEY));
+
 	/**
 	 * Gives a rowid the type of its {@link DeclaredId}. The engine numbers one that has
 	 * none, or is generated and has no sequence.
 	 */
 	private static final String KEYS = """
-			), marked as (
+			), marked as materialized (
 				select *, iif(is_rowid, (select substr(sql, instr(sql, '%1$s') + length('%1$s'), 12) from texts t
 					where t.schema = stored.schema and t.name = table_name and instr(sql, '%1$s')), null) as mark
 				from stored
@@ -156,7 +173,20 @@ public final class CatalogColumns {
 	public static ResultSet columns(Connection connection, CatalogAdditions additions, @Nullable String catalog,
 			@Nullable String schemaPattern, @Nullable String tablePattern, @Nullable String columnPattern)
 			throws SQLException {
-		return new CatalogQuery(DECLARED).inSchema("o.name", catalog, schemaPattern)
+		try {
+			return columns(DECLARED_IN_VIEWS, additions, catalog, schemaPattern, tablePattern, columnPattern)
+				.execute(connection);
+		}
+		catch (SQLSyntaxErrorException ex) {
+			// another engine can't tell where the columns of a view come from
+			return columns(DECLARED, additions, catalog, schemaPattern, tablePattern, columnPattern)
+				.execute(connection);
+		}
+	}
+
+	private static CatalogQuery columns(String declared, CatalogAdditions additions, @Nullable String catalog,
+			@Nullable String schemaPattern, @Nullable String tablePattern, @Nullable String columnPattern) {
+		return new CatalogQuery(declared).inSchema("o.name", catalog, schemaPattern)
 			.like("o.name", tablePattern)
 			.like("x.name", columnPattern)
 			.append(" union all select table_name, schema, 'view', cid, name, type, null, 0, 0, 0, 0, instr(type, '(') from ("
@@ -166,8 +196,7 @@ public final class CatalogColumns {
 			.like("o.name", columnPattern)
 			.append(TYPED)
 			.selectTable("typed.table_name")
-			.append(COLUMNS)
-			.execute(connection);
+			.append(COLUMNS);
 	}
 
 	/**
