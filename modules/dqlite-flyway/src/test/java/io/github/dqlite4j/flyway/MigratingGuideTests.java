@@ -124,11 +124,11 @@ class MigratingGuideTests {
 	}
 
 	@Test
-	void otherTypesConvertTextToNumbers(TestDatabase database) throws SQLException {
+	void typesKeepTexts(TestDatabase database) throws SQLException {
 		database.execute("CREATE TABLE t (a STRING, b JSON, c VARCHAR(9), d UUID, e TEXT)");
 		database.execute("INSERT INTO t VALUES ('007', '5', '007', '123e4567-e89b-12d3-a456-426614174000', '007')");
 		assertThat(database.query("SELECT typeof(a), a, typeof(b), c, typeof(d), e FROM t"))
-			.containsExactly("integer|7|text|007|text|007");
+			.containsExactly("text|007|text|007|text|007");
 	}
 
 	@Test

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import liquibase.GlobalConfiguration;
 import liquibase.sqlgenerator.core.InsertGenerator;
 import liquibase.statement.core.AddUniqueConstraintStatement;
 import liquibase.statement.core.CreateViewStatement;
@@ -39,12 +40,15 @@ final class Statements {
 
 	static List<String> createView(CreateViewStatement statement, List<String> standard, DqliteDatabase database) {
 		String create = standard.get(0).replaceFirst("(?i)^\\s*CREATE\\s+OR\\s+REPLACE\\s", "CREATE ");
-		return statement.isReplaceIfExists()
+		if (!statement.isReplaceIfExists()) {
+			return List.of(create);
+		}
+		return GlobalConfiguration.ALWAYS_DROP_INSTEAD_OF_REPLACE.getCurrentValue()
 				? List.of(
 						"DROP VIEW IF EXISTS "
 								+ database.escapeViewName(null, statement.getSchemaName(), statement.getViewName()),
 						create)
-				: List.of(create);
+				: List.of(create.replaceFirst("(?i)\\bCREATE\\s+VIEW\\b", "CREATE OR REPLACE VIEW"));
 	}
 
 	static List<String> setNullable(SetNullableStatement statement, List<String> standard, DqliteDatabase database) {

@@ -30,11 +30,13 @@ class MetadataColumnsTests extends AbstractMetadataTests {
 			"timestamp; 93; TIMESTAMP; 26; 9; -; -", "timestamp(3); 93; timestamp; 26; 3; -; -",
 			"datetime; 93; DATETIME; 26; 9; -; -", "timestamptz; 2014; timestamptz; 32; 6; -; -",
 			"timestamp with time zone; 2014; timestamp with time zone; 32; 6; -; -",
-			"uuid; 1111; uuid; 1000000000; -; -; -", "my_int_type; 4; my_int_type; 10; 0; 10; -",
+			"uuid; 1111; uuid; 1000000000; -; -; -", "bit(8); -7; BIT; 1; -; -; -",
+			"tsvector; 1111; TSVECTOR; 1000000000; -; -; -", "my_int_type; 4; my_int_type; 10; 0; 10; -",
 			"longvarchary; 12; longvarchary; 1000000000; -; -; 1000000000", "whatever(3); 2; whatever; 3; 0; 10; -" })
 	void derivesTheTypeFromTheDeclaration(String declared, int type, String name, int size, String digits, String radix,
 			String octets) throws SQLException {
-		execute("create table t(c " + declared + ")");
+		boolean unknown = declared.matches("my_int_type|longvarchary|whatever.*");
+		execute((unknown ? "/* verbatim */ " : "") + "create table t(c " + declared + ")");
 		assertThat(columns("t", "DATA_TYPE", "TYPE_NAME", "COLUMN_SIZE", "DECIMAL_DIGITS", "NUM_PREC_RADIX",
 				"CHAR_OCTET_LENGTH"))
 			.containsExactly(type + "|" + name + "|" + size + "|" + digits + "|" + radix + "|" + octets);
@@ -58,10 +60,10 @@ class MetadataColumnsTests extends AbstractMetadataTests {
 
 	@Test
 	void marksRowIdsAsAutoIncrement() throws SQLException {
-		execute("create table a(id integer primary key)", "create table b(id integer primary key autoincrement)",
-				"create table c(id int primary key)", "create table d(id integer primary key desc)",
-				"create table e(id integer primary key) without rowid",
-				"create table f(x integer, id integer, " + "primary key (id))",
+		execute("/* verbatim */ create table a(id integer primary key)",
+				"create table b(id integer primary key autoincrement)", "create table c(id int primary key)",
+				"create table d(id integer primary key desc)", "create table e(id integer primary key) without rowid",
+				"create table f(x integer, id serial, " + "primary key (id))",
 				"create table g(x integer, y integer, primary key (x, y))", "create table h(id integer)");
 		assertThat(
 				rows(this.metadata.getColumns(null, null, "%", "%"), "TABLE_NAME", "COLUMN_NAME", "IS_AUTOINCREMENT"))
@@ -129,7 +131,7 @@ class MetadataColumnsTests extends AbstractMetadataTests {
 	void findsTheBestRowIdentifier() throws SQLException {
 		execute("create table a(x int, id integer primary key)", "create table b(x text, y int, primary key (y, x))",
 				"create table c(x int)", "create view v as select * from c");
-		assertThat(identifier("a", true)).containsExactly("2|id|-5|1");
+		assertThat(identifier("a", true)).containsExactly("2|id|4|1");
 		assertThat(identifier("b", true)).containsExactly("2|y|4|1", "2|x|12|1");
 		assertThat(identifier("b", false)).isEmpty();
 		assertThat(identifier("c", false)).containsExactly("1|rowid|-5|2");

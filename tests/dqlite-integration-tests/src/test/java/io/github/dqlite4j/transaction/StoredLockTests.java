@@ -108,8 +108,16 @@ class StoredLockTests {
 	}
 
 	@Test
-	void viewStillLocksAfterARename() throws Exception {
-		Sql.execute(this.owner, NEXT_SEAT, "alter table seat rename column taken to sold");
+	void viewLocksOnlyItsRowsAfterARename() throws Exception {
+		Sql.execute(this.owner, NEXT_SEAT, "alter table seat rename column taken to sold",
+				"alter table seat rename to place");
+		client(ROWS).runs("select id from next_seat");
+		assertThat(client(ROWS).runs("select id from next_seat").answer()).isEqualTo("[2]");
+	}
+
+	@Test
+	void viewStillLocksAfterAVerbatimRename() throws Exception {
+		Sql.execute(this.owner, NEXT_SEAT, "/* verbatim */ alter table seat rename column taken to sold");
 		SteppedClient holder = client(ROWS).runs("select id from next_seat");
 		SteppedClient waiter = client(ROWS).waitsIn("select id from next_seat");
 		holder.runs("update seat set sold = true where id = 1", "commit");

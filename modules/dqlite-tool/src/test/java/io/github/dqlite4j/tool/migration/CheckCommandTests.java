@@ -61,10 +61,10 @@ class CheckCommandTests {
 		script("V1__a.sql", """
 				create table t (a varchar(9), b text, c int, d numerc(5, 2));
 				alter table t alter a type varchr(20);
-				alter table t add e string;
+				alter table t add e string, add g strng;
 				alter table t modify b txt;
 				alter table t rename a to f;
-				alter table t alter c type bigint, alter e set default 'x';
+				alter table t alter c type bigint, alter b set default 'x';
 				""");
 		assertThat(problems()).allMatch((problem) -> problem.contains("is unknown"))
 			.map((problem) -> problem.substring(0, 1))

@@ -83,7 +83,6 @@ public final class JoinedBatches {
 		}
 		for (Translated translated : this.translations) {
 			this.runner.sequenceValues().inserted(translated.translation().generation(), null);
-			SqlLog.once(translated.warning());
 		}
 		this.runner.errors().wrote();
 		List<long[]> counts = new ArrayList<>();

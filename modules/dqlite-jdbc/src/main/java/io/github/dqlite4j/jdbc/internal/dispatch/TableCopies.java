@@ -29,7 +29,7 @@ final class TableCopies {
 				return;
 			}
 			Parameters parameters = runner.sequenceValues()
-				.bind(new Translated(translated.translation(), statement, false, -1, null), call.arguments(),
+				.bind(new Translated(translated.translation(), statement, false, -1), call.arguments(),
 						call.deadline());
 			// this only replaces the names of types that the engine would misread
 			session.executeWithoutRules(SqlParser.verbatim(copy.definition()));

@@ -230,7 +230,7 @@ final class Translations {
 	 */
 	Translated of(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline) throws SQLException {
 		if (!Translator.concerns(statement)) {
-			return new Translated(Translation.none(statement, arguments.length), statement, false, -1, null);
+			return new Translated(Translation.none(statement, arguments.length), statement, false, -1);
 		}
 		refresh(deadline);
 		List<Translated> variants = this.cache.getOrDefault(statement.sql(), List.of());
@@ -360,7 +360,7 @@ final class Translations {
 		SqlStatement sent = translation.statement();
 		SqlLog.translated(original.sql(), sent.sql());
 
-		return new Translated(translation, original, StoredIdentity.startsLater(sent), schemaVersion, null);
+		return new Translated(translation, original, StoredIdentity.startsLater(sent), schemaVersion);
 	}
 
 	/**

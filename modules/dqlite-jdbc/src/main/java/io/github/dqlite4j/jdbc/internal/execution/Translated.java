@@ -14,10 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param original the statement of the application
  * @param startsLater whether it creates a table whose ids start above 1
  * @param schemaVersion the version of the schema for the node to check, or -1
- * @param warning what to log once it has run
  */
-public record Translated(Translation translation, SqlStatement original, boolean startsLater, int schemaVersion,
-		@Nullable String warning) {
+public record Translated(Translation translation, SqlStatement original, boolean startsLater, int schemaVersion) {
 
 	/**
 	 * Return the statement to send.

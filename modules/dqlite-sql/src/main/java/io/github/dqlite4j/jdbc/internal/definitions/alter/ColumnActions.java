@@ -16,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ParentKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.create.DependentViews;
+import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
@@ -34,6 +35,7 @@ import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
@@ -230,6 +232,10 @@ final class ColumnActions {
 		if (value != null && SqlType.declared(column.type()).isWide()) {
 			value = value.replaceFirst("^'(-?[\\d.]+)'$", "$1");
 		}
+		if (EnumColumn.name(column.type()) != null && isEnum(alteration, change.type().text())) {
+			// a label that is renamed gets its new default next
+			value = null;
+		}
 		ColumnDraft translated = alteration.translateColumn(column,
 				change.type().text() + ((value != null) ? " DEFAULT " + value : ""));
 		if (translated.has(Kind.DEFAULT)) {
@@ -237,6 +243,10 @@ final class ColumnActions {
 		}
 		keepCollation(column, translated, change.collated());
 		takeType(alteration, column, translated, calculation(change, column, translated));
+	}
+
+	private static boolean isEnum(TableAlteration alteration, String type) throws SQLException {
+		return SchemaLookup.of(alteration.session()).labels(Identifier.parse(type).text()) != null;
 	}
 
 	/**

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
@@ -54,16 +54,13 @@ public record DependentViews(StoredSchema catalog, StoredTable table) {
 		SchemaSession session = this.catalog.session();
 		List<SchemaObject> working = working();
 		// that setting leaves views to a new table of the old name
-		boolean follow = !working.isEmpty()
+		boolean follow = !all().isEmpty()
 				&& !(columns.isEmpty() && session.texts("PRAGMA legacy_alter_table").contains("1"));
 		Map<SchemaObject, String> edited = follow ? edited(new NameChange(this.table.name(), columns, newName))
-				: new LinkedHashMap<>();
-		edited.keySet().retainAll(working);
+				: Map.of();
 		for (SchemaObject view : edited.keySet()) {
-			String names = Views.columns(this.catalog, view)
-				.stream()
-				.map((column) -> "NULL AS " + Quoting.name(column))
-				.collect(Collectors.joining(", "));
+			StringJoiner names = new StringJoiner(", ").setEmptyValue("NULL");
+			Views.columns(this.catalog, view).forEach((column) -> names.add("NULL AS " + Quoting.name(column)));
 			replace(this.catalog, view,
 					view.withSql("CREATE VIEW " + Quoting.name(view.name()) + " AS SELECT " + names).create());
 		}

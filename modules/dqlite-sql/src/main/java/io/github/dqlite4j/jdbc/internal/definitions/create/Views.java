@@ -120,8 +120,17 @@ public final class Views {
 		return columns;
 	}
 
+	/**
+	 * Return the names of the columns; none if only the driver can run the view, or
+	 * nobody.
+	 */
 	static List<String> columns(StoredSchema catalog, SchemaObject view) throws SQLException {
-		return catalog.session().texts("SELECT name FROM pragma_table_info(?, ?)", view.name(), view.schema());
+		try {
+			return catalog.session().texts("SELECT name FROM pragma_table_info(?, ?)", view.name(), view.schema());
+		}
+		catch (SQLSyntaxErrorException ex) {
+			return List.of();
+		}
 	}
 
 	/**
@@ -130,13 +139,14 @@ public final class Views {
 	 */
 	private static void replace(StoredSchema catalog, StoredTable old, String definition) throws SQLException {
 		SchemaObject view = old.object();
-		List<String> before = catalog.isReadable(view) ? columns(catalog, view) : List.of();
+		List<String> before = columns(catalog, view);
 		DependentViews dependents = new DependentViews(catalog, old);
 		List<SchemaObject> working = dependents.working();
 		DependentViews.replace(catalog, view, definition);
 		List<String> after = requireRunnable(catalog, old.fullName());
-		// one without the mark may have followed its table, and has other columns by now
-		if (StatementParser.parse(view.sql()) instanceof Statement.Derived tree && WrittenView.isMarked(tree)) {
+		// an older view may have followed its table, and have other columns by now
+		if (StatementParser.parse(view.sql()) instanceof Statement.Derived tree && WrittenView.isMarked(tree)
+				&& !WrittenView.isOutdated(WrittenView.restore(view.sql(), tree))) {
 			requireColumns(view.name(), before, after);
 		}
 		List<String> added = after.stream().filter((column) -> !ObjectName.isAmong(column, before)).toList();
@@ -232,7 +242,7 @@ public final class Views {
 						+ (name.schema().isEmpty() ? "" : name.schema() + ".") + Quoting.name(name.text()));
 			}
 			ForeignKeyChecks checks = ForeignKeyChecks.of(session);
-			if (drop.cascades() || checks.enforced() && !checks.deferred()) {
+			if (drop.cascades() || !checks.areSuspended()) {
 				dropDependents(session, names, drop.cascades());
 			}
 		};

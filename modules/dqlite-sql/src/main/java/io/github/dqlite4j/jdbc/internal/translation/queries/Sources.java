@@ -346,8 +346,8 @@ public final class Sources {
 			}
 			// the stored view would compare texts
 			this.context.findings()
-				.doubt("A trigger keeps a copy of the view " + source.name() + ", which has wide decimals",
-						source.place(), "create the trigger again whenever the view changes");
+				.doubt("A trigger can't read the view " + source.name() + ", which has wide decimals", source.place(),
+						"repeat its query in the trigger");
 		}
 		if (!sql.equals(view.query().place().text())) {
 			if (!view.columns().isEmpty()) {

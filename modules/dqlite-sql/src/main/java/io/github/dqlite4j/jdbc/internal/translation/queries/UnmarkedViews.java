@@ -118,6 +118,12 @@ public final class UnmarkedViews implements Catalog {
 	private Verdict find(@Nullable String schema, String name) throws SQLException {
 		Table table = this.stored.table(schema, name);
 		Statement.Derived view = (table != null) ? table.view() : null;
+		if (view != null && WrittenView.isOutdated(view)) {
+			return new Verdict(table,
+					"The view " + name + " takes local times in UTC and decimals as doubles, because "
+							+ "verbatim SQL or an earlier release has renamed one of its tables or columns. "
+							+ "Create it again with CREATE OR REPLACE VIEW");
+		}
 		if (table == null || view == null || WrittenView.isMarked(view) || SystemTables.isDefinedBy(table.sql())) {
 			return new Verdict(table, null);
 		}

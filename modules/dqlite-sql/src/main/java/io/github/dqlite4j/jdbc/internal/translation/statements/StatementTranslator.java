@@ -88,13 +88,8 @@ public final class StatementTranslator {
 			TranslatedQuery rows = TranslatedQuery.of(this.context, table.query(), this.outermost);
 			CreateTableAs copy = CreateTableAs.of(this.context, table, rows);
 			this.copy = copy;
-			this.text.put(table.query().place(), rows.write((index, value) -> {
-				if (copy == null) {
-					ArrayValues.refuse(value, "This form of CREATE TABLE … AS with");
-				}
-				return (copy != null) ? copy.stored(this.context, index, value)
-						: CreateTableAs.untyped(this.context, value);
-			}));
+			this.text.put(table.query().place(), rows.write((index, value) -> (copy != null)
+					? copy.stored(this.context, index, value) : CreateTableAs.untyped(this.context, value)));
 		}
 		if (statement instanceof Statement.Insert insert) {
 			return insert(insert);
