@@ -25,7 +25,7 @@ public record Slot(int source, @Nullable Conversion conversion, @Nullable String
 			if (this.key != null) {
 				throw nullInKey(this.key);
 			}
-			return null;
+			return (this.conversion != null) ? this.conversion.ofNull() : null;
 		}
 		return (this.conversion != null) ? this.conversion.apply(argument) : TypedText.plain(argument);
 	}
@@ -56,6 +56,13 @@ public record Slot(int source, @Nullable Conversion conversion, @Nullable String
 		 * @param value a value of the engine or a {@link TypedText}
 		 */
 		@Nullable Object apply(Object value) throws SQLException;
+
+		/**
+		 * Return what the engine gets if the parameter is NULL.
+		 */
+		default @Nullable Object ofNull() {
+			return null;
+		}
 
 	}
 

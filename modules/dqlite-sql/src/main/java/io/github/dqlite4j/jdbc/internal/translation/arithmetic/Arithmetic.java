@@ -177,8 +177,8 @@ public final class Arithmetic {
 		return value.is(Kind.INTEGER) || value.is(Kind.UNKNOWN) || value.isWidenedInteger();
 	}
 
-	private static String day(Context context, Value given) {
-		Value date = context.isDefinition() ? given : TimeLiterals.standard(given);
+	private static String day(Context context, Value given) throws SQLException {
+		Value date = (context.isDefinition() || !given.is(Kind.TEXT)) ? given : Casts.exactCast(context, given, "date");
 		return "substr(" + date.sql() + ", 1, " + TimeValue.DATE_LENGTH + ")";
 	}
 

@@ -58,7 +58,8 @@ public final class Comparisons {
 	 * Return the operands of a comparison of the first with the others.
 	 * @param orders whether it asks for more than equality
 	 */
-	public static List<String> forms(Context context, List<Value> operands, boolean orders) throws SQLException {
+	public static List<String> forms(Context context, List<Value> given, boolean orders) throws SQLException {
+		List<Value> operands = withValidLabels(context, given);
 		EnumOrder labels = orders ? EnumOrder.forComparing(operands) : null;
 		if (labels != null) {
 			return labels.positions(operands);
@@ -118,6 +119,23 @@ public final class Comparisons {
 			}
 		}
 		return EqualRange.forms(context, operands, forms, orders);
+	}
+
+	/**
+	 * Refuse a literal or parameter beside an enum that is none of its labels. A stored
+	 * view and the rows of versions may have labels that were renamed since.
+	 */
+	private static List<Value> withValidLabels(Context context, List<Value> operands) throws SQLException {
+		EnumOrder order = EnumOrder.forComparing(operands);
+		if (order == null || order.past() || context.isDefinition() || context.locks().isInView()) {
+			return operands;
+		}
+		List<Value> checked = new ArrayList<>();
+		for (Value value : operands) {
+			checked.add((value.is(Kind.TEXT) && value.known() != null)
+					? value.withSql(context.derive(value, (label) -> order.checked(label, "the enum"))) : value);
+		}
+		return checked;
 	}
 
 	private static List<String> decimals(Context context, List<Value> operands, boolean orders) throws SQLException {
@@ -228,6 +246,9 @@ public final class Comparisons {
 			return new TextOrder(context).apply(collation, group(context, value));
 		}
 		if (value.is(Kind.ARRAY)) {
+			if (context.target().unicodeOrder() && ArrayValues.type(value).elements().kind() == Kind.TEXT) {
+				throw ArrayValues.refusal("With unicodeOrder, sorting by an array of texts");
+			}
 			return ArrayValues.sortKey(value);
 		}
 		EnumOrder labels = EnumOrder.forSorting(value);

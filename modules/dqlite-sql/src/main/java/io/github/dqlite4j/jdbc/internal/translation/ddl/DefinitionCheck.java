@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.analysis.RangeCheck;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
+import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -105,8 +106,10 @@ record DefinitionCheck(Catalog catalog) {
 		Namespace row = Namespace.of(RowType.of(table), table.name());
 		for (TableDefinition.Column declared : definition.columns()) {
 			Table.Column column = Objects.requireNonNull(table.column(declared.name()));
-			if (column.defaultValue() != null) {
-				value(column.defaultValue(), column, Namespace.empty());
+			String given = column.defaultValue();
+			// the driver has written uuidv7() as SQL that builds its text
+			if (given != null && !given.contains(TextSql.ORDERED_UUID)) {
+				value(given, column, Namespace.empty());
 			}
 			Expression generated = declared.generated();
 			if (generated != null) {

@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.schema.ElementType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -29,6 +30,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
+import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +68,11 @@ public final class JsonOperators {
 		SqlType type = SqlType.of(Kind.JSON).copiedIf(CopiedValues.occurIn(operands));
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
-			forms.add(byValue(context, Value.of(value.sql(), type, Form.STORED).from(value.origin())).sql());
+			String sql = (value.is(Kind.TEXT) && value.known() != null && !type.copied())
+					? context.derive(value,
+							(text) -> Conversions.convert(TypedText.plain(text), "json", -1, "the comparison"))
+					: value.sql();
+			forms.add(byValue(context, Value.of(sql, type, Form.STORED).from(value.origin())).sql());
 		}
 		return forms;
 	}
