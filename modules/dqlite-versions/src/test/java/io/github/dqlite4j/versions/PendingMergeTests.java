@@ -50,8 +50,8 @@ class PendingMergeTests {
 		assertThat(shop.rows()).containsExactly("1 7 f", "2 6 f");
 		assertThat(shop.versions().resolve("HEAD").message()).isEqualTo("x");
 		assertThat(shop.versions().resolve("HEAD^2")).isEqualTo(shop.versions().resolve("f"));
-		assertThat(shop.query("SELECT is_merging FROM dolt_merge_status UNION ALL SELECT status FROM dolt_status"))
-			.containsExactly("0");
+		assertThat(shop.query("SELECT is_merging FROM dolt_merge_status")).containsExactly("f");
+		assertThat(shop.query("SELECT status FROM dolt_status")).isEmpty();
 	}
 
 	@Test

@@ -112,7 +112,7 @@ record SystemTables(BranchVersions versions) {
 
 	private List<@Nullable Object> mergeStatus() throws SQLException {
 		PendingMerge merge = this.versions.pendingMerge();
-		List<@Nullable Object> row = new ArrayList<>(List.of((merge != null) ? 1 : 0));
+		List<@Nullable Object> row = new ArrayList<>(List.of(merge != null));
 		if (merge != null) {
 			List<String> open = new StoredConflicts(this.versions.present().database()).open();
 			row.add(merge.source());

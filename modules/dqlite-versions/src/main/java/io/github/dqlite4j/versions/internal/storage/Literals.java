@@ -38,7 +38,7 @@ public final class Literals {
 			// as in the stored views, so that comparisons have the same result
 			return Quoting.literal(TemporalText.of(instant));
 		}
-		if (value == null || value instanceof Number) {
+		if (value == null || value instanceof Number || value instanceof Boolean) {
 			return String.valueOf(value);
 		}
 		return (value instanceof byte[] bytes) ? "X'" + HexFormat.of().formatHex(bytes) + "'"
