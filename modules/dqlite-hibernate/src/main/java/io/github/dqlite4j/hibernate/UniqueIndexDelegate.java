@@ -51,7 +51,9 @@ final class UniqueIndexDelegate implements UniqueDelegate {
 	@Override
 	public String getAlterTableToDropUniqueKeyCommand(UniqueKey uniqueKey, Metadata metadata,
 			SqlStringGenerationContext context) {
-		return "drop index if exists " + this.dialect.quote(uniqueKey.getName());
+		// unlike "drop constraint if exists", this also drops an index without a mark
+		return "drop index if exists " + this.dialect.quote(uniqueKey.getName()) + " on "
+				+ context.format(uniqueKey.getTable().getQualifiedTableName());
 	}
 
 	private String columns(UniqueKey uniqueKey) {

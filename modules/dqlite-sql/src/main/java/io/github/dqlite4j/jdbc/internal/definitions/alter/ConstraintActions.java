@@ -62,6 +62,10 @@ public final class ConstraintActions {
 						"The constraint " + clause.name() + " of " + alteration.name() + " already exists",
 						SqlState.DUPLICATE_OBJECT);
 			}
+			if (clause.isKey() && IndexActions.find(alteration, clause.name()) != null) {
+				throw SqlErrors.syntax("The table " + alteration.name() + " already has an index " + clause.name()
+						+ ". Choose another name, or write USING INDEX", SqlState.DUPLICATE_TABLE);
+			}
 			switch (clause.kind()) {
 				case PRIMARY_KEY -> addPrimaryKey(alteration, clause);
 				case UNIQUE -> addUnique(alteration, clause);
@@ -91,7 +95,8 @@ public final class ConstraintActions {
 
 	private static boolean isTaken(TableAlteration alteration, String name) throws SQLException {
 		Clause holder = ConstraintNames.find(alteration.draft(), name);
-		return holder != null && !alteration.draft().repeatsKey(holder, false) || uniqueIndex(alteration, name) != null;
+		SchemaObject index = IndexActions.find(alteration, name);
+		return holder != null && !alteration.draft().repeatsKey(holder, false) || index != null && index.isConstraint();
 	}
 
 	private static boolean exists(TableAlteration alteration, String name) throws SQLException {
@@ -106,13 +111,13 @@ public final class ConstraintActions {
 	}
 
 	/**
-	 * Find a unique index that is, or may be, a constraint.
+	 * Find a unique index that is a constraint, or may be the only one of its name.
 	 */
 	private static @Nullable SchemaObject constraintIndex(TableAlteration alteration, String name) throws SQLException {
 		SchemaObject index = IndexActions.find(alteration, name);
-		return (index != null
-				&& (index.isConstraint() || index.mark().isEmpty() && uniqueIndex(alteration, name) != null)) ? index
-						: null;
+		return (index != null && (index.isConstraint() || index.mark().isEmpty()
+				&& uniqueIndex(alteration, name) != null && ConstraintNames.find(alteration.draft(), name) == null))
+						? index : null;
 	}
 
 	static void requireNoPrimaryKey(TableAlteration alteration) throws SQLException {
@@ -285,9 +290,8 @@ public final class ConstraintActions {
 		if (index != null && ifExists && !index.isConstraint()) {
 			throw SqlErrors.state("It is not known whether " + name + " of " + alteration.name()
 					+ " was declared as a constraint or as a unique index, because an earlier release or verbatim SQL "
-					+ "has stored it. To drop it, write DROP INDEX IF EXISTS " + name
-					+ " before this statement. To keep it, remove the DROP CONSTRAINT",
-					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+					+ "has stored it. For a constraint, leave out IF EXISTS. For an index, remove the DROP CONSTRAINT, "
+					+ "and write DROP INDEX if it is to go", SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 		}
 		Clause clause = (index == null) ? find(alteration, name) : null;
 		if (index != null) {

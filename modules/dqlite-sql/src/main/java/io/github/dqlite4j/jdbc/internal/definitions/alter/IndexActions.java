@@ -46,6 +46,11 @@ public final class IndexActions {
 		StoredTable owner = (table != null) ? catalog.find(table) : owner(catalog, name, false);
 		if (owner != null) {
 			TableAlteration alteration = new TableAlteration(catalog, owner);
+			SchemaObject index = find(alteration, name.text());
+			// in MySQL, which names the table, this is the way to drop a key
+			if (table == null && index != null && index.isConstraint()) {
+				throw belongsToConstraint(name, owner.name());
+			}
 			if (cascade) {
 				alteration.cascade();
 			}
@@ -171,8 +176,7 @@ public final class IndexActions {
 					? ConstraintNames.find(new TableDraft(table), name.text()) : null;
 			if (key != null && key.isKey()) {
 				if (!anyKey) {
-					throw SqlErrors.state("The index " + name + " belongs to a constraint: use ALTER TABLE "
-							+ table.name() + " DROP CONSTRAINT " + name.text(), SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
+					throw belongsToConstraint(name, table.name());
 				}
 				return catalog.find(new ObjectName(table.schema(), table.name()));
 			}
@@ -234,6 +238,11 @@ public final class IndexActions {
 					(index.isUniqueIndex() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + Quoting.name(stored)
 							+ index.mark() + " ON " + Quoting.name(index.table()) + " "
 							+ StoredIndex.of(index).tree().written().body().text()));
+	}
+
+	private static SQLException belongsToConstraint(ObjectName index, String table) {
+		return SqlErrors.state("The index " + index + " belongs to a constraint: use ALTER TABLE " + table
+				+ " DROP CONSTRAINT " + index.text(), SqlState.DEPENDENT_OBJECTS_STILL_EXIST);
 	}
 
 	private static SQLException missing(String name) {

@@ -12,6 +12,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ConstraintNames;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
+import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -67,8 +68,8 @@ public record KeyTiming(@Nullable Boolean all, Map<List<Object>, Boolean> named)
 		for (String name : command.names()) {
 			boolean found = catalog.all("index")
 				.stream()
-				.anyMatch((index) -> index.name().equalsIgnoreCase(name) && index.isUniqueIndex()
-						&& !index.mark().equals(SchemaObject.NO_CONSTRAINT));
+				.anyMatch((index) -> index.name().equalsIgnoreCase(name) && (index.isConstraint()
+						|| index.mark().isEmpty() && !StoredIndex.of(index).keyColumns().isEmpty()));
 			for (SchemaObject table : tables) {
 				Clause clause = table.isPlainTable() ? ConstraintNames.find(new TableDraft(table), name) : null;
 				ForeignKey key = (clause != null && clause.is(Constraint.Kind.FOREIGN_KEY))
