@@ -69,6 +69,8 @@ public final class Scope {
 
 	private Expression.@Nullable Call onlyExtreme;
 
+	private boolean unmarked;
+
 	public Scope() {
 		this(Namespace.empty());
 	}
@@ -89,8 +91,21 @@ public final class Scope {
 		return (inner == this.names) ? this : new Scope(inner, this, "");
 	}
 
-	public Scope ofView(String name) {
-		return new Scope(Namespace.empty(), this, name);
+	/**
+	 * Return the scope of the query of a view.
+	 * @param marked whether it is known to be written for the rules of PostgreSQL
+	 */
+	public Scope ofView(String name, boolean marked) {
+		Scope scope = new Scope(Namespace.empty(), this, name);
+		scope.unmarked = !marked;
+		return scope;
+	}
+
+	/**
+	 * Return whether the innermost view may be written for the rules of SQLite.
+	 */
+	public boolean isInUnmarkedView() {
+		return this.view.isEmpty() ? this.outer != null && this.outer.isInUnmarkedView() : this.unmarked;
 	}
 
 	public void defer(Map<Expression, ? extends UnaryOperator<String>> tests) {

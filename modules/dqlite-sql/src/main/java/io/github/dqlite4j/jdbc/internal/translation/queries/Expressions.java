@@ -312,8 +312,9 @@ public final class Expressions {
 		if (value.is(Kind.ARRAY) || ArrayType.isWritten(declared)) {
 			return ArrayValues.cast(this.context, value, declared);
 		}
-		// this stored view of the versions takes the leading digits of a trigger's name
-		if (Casts.needsExactCast(this.context, value, declared) && !this.scope.isInView("vc_live")) {
+		// an older or verbatim view, such as vc_live, may want the leading digits of a
+		// text
+		if (Casts.needsExactCast(this.context, value, declared) && !this.scope.isInUnmarkedView()) {
 			return Casts.exactCast(this.context, value, declared);
 		}
 		return Casts.isOfOtherDatabase(declared, type) ? Casts.unchanged(this.context, value, declared) : Casts

@@ -321,7 +321,8 @@ public final class Sources {
 		this.context.descend(LEVELS_OF_A_VIEW);
 		int wideDecimals = this.context.findings().count(Feature.WIDE_DECIMAL);
 		this.context.locks().setInView(true);
-		TranslatedQuery rows = TranslatedQuery.of(this.context, view.query(), scope.ofView(source.name()));
+		TranslatedQuery rows = TranslatedQuery.of(this.context, view.query(),
+				scope.ofView(source.name(), WrittenView.isMarked(view)));
 		List<String> keys = exposeKeys(rows, source, scope);
 		boolean asNumbers = !rows.relation().complete() && !view.columns().isEmpty();
 		String sql = rows

@@ -141,7 +141,7 @@ public final class UnmarkedViews implements Catalog {
 		Context context = StatementEnvironment.newContext(this.trial, this.target, Arguments.none());
 		try {
 			context.analysis().addStoredView(name, view.query());
-			TranslatedQuery rows = TranslatedQuery.of(context, view.query(), new Scope().ofView(name));
+			TranslatedQuery rows = TranslatedQuery.of(context, view.query(), new Scope().ofView(name, false));
 			rows.writeAsTable((index, value) -> value.sql());
 			Doubt doubt = context.findings().firstDoubt();
 			if (doubt != null) {
