@@ -18,6 +18,7 @@ import java.util.function.BiFunction;
 import io.github.dqlite4j.testing.Awaiting;
 import io.r2dbc.spi.Blob;
 import io.r2dbc.spi.Clob;
+import io.r2dbc.spi.ColumnMetadata;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.Parameters;
 import io.r2dbc.spi.R2dbcBadGrammarException;
@@ -123,6 +124,16 @@ class StatementTests {
 		assertFails(insert("d").returnGeneratedValues("\"nothing\"").execute(), R2dbcBadGrammarException.class,
 				"42703");
 		assertThatIllegalStateException().isThrownBy(() -> statement("select 1").returnGeneratedValues());
+	}
+
+	@Test
+	void generatedValuesHaveTheLabelsOfPostgreSql() {
+		await(update(this.connection, "create table v (myId int default 1, \"yourId\" int default 2)"));
+		Statement insert = statement("insert into v default values").returnGeneratedValues("myId", "\"yourId\"");
+		assertThat(all(Flux.from(insert.execute())
+			.flatMap((result) -> result
+				.map((row, columns) -> columns.getColumnMetadatas().stream().map(ColumnMetadata::getName).toList()))))
+			.containsExactly(List.of("myid", "yourId"));
 	}
 
 	@Test

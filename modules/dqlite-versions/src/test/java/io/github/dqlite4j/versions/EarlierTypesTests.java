@@ -2,6 +2,7 @@ package io.github.dqlite4j.versions;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -57,6 +58,24 @@ class EarlierTypesTests {
 	private final SoftAssertions softly = new SoftAssertions();
 
 	private final Map<String, List<String>> present = new LinkedHashMap<>();
+
+	@Test
+	void labelsFollowTheQuotesOfTheTable() throws SQLException {
+		try (Connection connection = node.connect(); Statement statement = connection.createStatement()) {
+			statement.execute("CREATE TABLE sale (saleId INT PRIMARY KEY, \"shopId\" INT)");
+			statement.execute("INSERT INTO sale VALUES (1, 2)");
+			statement.execute("CALL dolt_commit('-Am', 'sale')");
+			for (String source : List.of("sale AS OF 'HEAD'", "dolt_history_sale", "dolt_diff_sale",
+					"dolt_diff('HEAD~', 'HEAD', 'sale')")) {
+				ResultSetMetaData columns = statement.executeQuery("SELECT * FROM " + source).getMetaData();
+				List<String> labels = new ArrayList<>();
+				for (int i = 1; i <= columns.getColumnCount(); i++) {
+					labels.add(columns.getColumnLabel(i).replace("to_", ""));
+				}
+				assertThat(labels).as(source).contains("saleid", "shopId");
+			}
+		}
+	}
 
 	@Test
 	void pastAnswersLikeThePresent() throws SQLException {
