@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -13,7 +14,6 @@ import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
@@ -40,8 +40,6 @@ public final class Translation {
 
 	private final List<ResultColumn> results;
 
-	private final boolean relabels;
-
 	private final @Nullable Kind[] kinds;
 
 	private final @Nullable ZoneId zone;
@@ -64,7 +62,6 @@ public final class Translation {
 		this.slots = slots.toArray(Slot[]::new);
 		this.usesClock = slots.stream().anyMatch(Translation::isClock);
 		this.results = results;
-		this.relabels = results.stream().anyMatch((result) -> result.label() != null);
 		this.kinds = context.arguments().usedKinds();
 		this.zone = context.slots().usedZone();
 		this.generation = GeneratedValues.of(context.sequences(), context.slots());
@@ -79,15 +76,10 @@ public final class Translation {
 	 * Create a translation that fits all values.
 	 */
 	Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt) {
-		this(statement, slots, doubt, List.of());
-	}
-
-	private Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt, List<ResultColumn> results) {
 		this.statement = statement;
 		this.slots = slots.toArray(Slot[]::new);
 		this.usesClock = slots.stream().anyMatch(Translation::isClock);
-		this.results = results;
-		this.relabels = false;
+		this.results = List.of();
 		this.kinds = new Kind[0];
 		this.zone = null;
 		this.generation = GeneratedValues.NONE;
@@ -106,20 +98,6 @@ public final class Translation {
 	 */
 	public static Translation none(SqlStatement statement, int values) {
 		return new Translation(statement, slots(values), null);
-	}
-
-	/**
-	 * Return how to read a query of plain columns.
-	 */
-	public static Translation ofColumns(SqlStatement query, Table table, List<String> names) {
-		List<ResultColumn> results = names.stream().map((name) -> {
-			Table.Column column = table.column(name);
-			SqlType type = (column != null) ? column.type() : SqlType.UNKNOWN;
-			boolean time = type.kind().isTemporal();
-			boolean typed = time || List.of(Kind.DECIMAL, Kind.BOOLEAN, Kind.UUID, Kind.ARRAY).contains(type.kind());
-			return new ResultColumn(typed ? type : null, time, false, false, false, null, ResultType.UNKNOWN);
-		}).toList();
-		return new Translation(query, List.of(), null, results);
 	}
 
 	static List<Slot> slots(int values) {
@@ -174,19 +152,22 @@ public final class Translation {
 	}
 
 	/**
-	 * Return the labels of the result columns.
+	 * Return the labels of the result columns; the same list if none differs.
 	 * @param names those that the engine gives them
 	 */
 	public List<String> labels(List<String> names) {
-		if (!this.relabels || names.size() != this.results.size()) {
+		if (names.size() != this.results.size()) {
 			return names;
 		}
-		String[] labels = new String[names.size()];
-		for (int i = 0; i < labels.length; i++) {
-			String label = this.results.get(i).label();
-			labels[i] = (label != null) ? label : names.get(i);
+		List<String> labels = names;
+		for (int i = 0; i < names.size(); i++) {
+			String label = this.results.get(i).label(names.get(i));
+			if (!label.equals(names.get(i))) {
+				labels = (labels == names) ? new ArrayList<>(names) : labels;
+				labels.set(i, label);
+			}
 		}
-		return List.of(labels);
+		return labels;
 	}
 
 	/**

@@ -12,10 +12,25 @@ import org.jspecify.annotations.Nullable;
  * @param local whether it is an instant whose text is in the zone of the JVM
  * @param interval whether it is an interval
  * @param json whether it is JSON
+ * @param name what its table or query calls it
  * @param label what PostgreSQL calls it, if that is not the engine's name
  * @param values what its values are, however they are read
  */
 public record ResultColumn(@Nullable SqlType type, boolean time, boolean local, boolean interval, boolean json,
-		@Nullable String label, ResultType values) {
+		String name, @Nullable String label, ResultType values) {
+
+	/**
+	 * Return its label. The engine may have other capitals, or a number behind a repeated
+	 * name, as in {@code id:1}. Any other name stays: an engine that does not check the
+	 * version of the schema may have given a {@code *} newer columns.
+	 */
+	public String label(String ofEngine) {
+		if (this.label != null) {
+			return this.label;
+		}
+		int length = this.name.length();
+		return (ofEngine.regionMatches(true, 0, this.name, 0, length)
+				&& (ofEngine.length() == length || ofEngine.charAt(length) == ':')) ? this.name : ofEngine;
+	}
 
 }

@@ -175,9 +175,10 @@ public final class StatementTranslator {
 					|| value.isInt() && this.context.findings().has(Feature.LATERAL);
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;
 			boolean local = value.is(Kind.INSTANT);
-			String label = relation.columns().get(types.size()).label();
+			Relation.Output output = relation.columns().get(types.size());
 			types.add(new ResultColumn(type, value.kind().isTemporal(), local, value.interval() != null,
-					exact && value.is(Kind.JSON), label, resultType(value, label, onePart)));
+					exact && value.is(Kind.JSON), output.name(), output.label(),
+					resultType(value, output.label(), onePart)));
 		}
 		return types;
 	}
