@@ -76,14 +76,6 @@ public enum Difference {
 	ADDRESS_AS_BYTES(
 			"An IP address is stored as bytes, which keys, joins, functions and getString do not take for its text. For a new column, map the attribute with @JdbcTypeCode(SqlTypes.VARCHAR)"),
 
-	KEY_LABEL(
-			"RETURN_GENERATED_KEYS returns only this key, under its own name, so a KeyHolder has null for GENERATED_KEY and for other columns. Name the columns that you need"),
-
-	NATIVE_CLASS(
-			"A native query reads a 32-bit key as a Long, a REAL as a Double and a BLOB as a Blob, where PostgreSQL has Integer, Float and byte[]. If you expect those, name the class with addScalar"),
-
-	KEYS_OF_UPDATE("An UPDATE or DELETE returns no keys by itself. Add a clause such as RETURNING id"),
-
 	BYTES_AS_TEXT("A BLOB that is cast to a text is read as UTF-8. Use hex, or declare BYTEA"),
 
 	ASCII_CLASS("Classes such as \\w and [[:alpha:]] know only ASCII. List other letters in brackets"),
