@@ -57,7 +57,7 @@ abstract class AbstractStatementEndTests {
 	 * Inserts its first parameter, and never ends if the second is 1.
 	 */
 	static final String ENDLESS_ON_REQUEST = "INSERT INTO t SELECT ? WHERE CASE WHEN ? THEN (" + ENDLESS
-			+ ") ELSE 1 END";
+			+ ") ELSE 1 END > 0";
 
 	private final List<Connection> connections = new ArrayList<>();
 
