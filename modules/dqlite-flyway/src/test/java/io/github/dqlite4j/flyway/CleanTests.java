@@ -33,10 +33,10 @@ class CleanTests {
 	@Test
 	void runsNoActionsOrTriggers(TestDatabase database) throws SQLException {
 		database.script("V1__actions.sql", """
-				create table a(id integer primary key autoincrement);
+				create table a(id integer primary key);
 				create table b(id integer primary key);
 				create table c(a integer references a on delete cascade, b integer references b on delete cascade);
-				create trigger gone after delete on c begin insert into a values (null); end;
+				create trigger gone after delete on c begin insert into a values (2); end;
 				insert into a values (1);
 				insert into b values (1);
 				insert into c values (null, 1), (1, 1);

@@ -211,8 +211,7 @@ class DeclaredKeyTests {
 		}
 		try (ResultSet column = this.connection.getMetaData().getColumns(null, null, "v", "id")) {
 			assertThat(column.next()).isTrue();
-			assertThat(JDBCType.valueOf(column.getInt("DATA_TYPE")))
-				.isEqualTo(InProcessNode.isDevelopment() ? JDBCType.INTEGER : type);
+			assertThat(JDBCType.valueOf(column.getInt("DATA_TYPE"))).isEqualTo(type);
 		}
 		assertThat(rows("select data_type from information_schema.columns where table_name = 't'")).isEqualTo(name);
 		assertThat(rows("select conname from pg_constraint")).isEqualTo("t_pkey");
