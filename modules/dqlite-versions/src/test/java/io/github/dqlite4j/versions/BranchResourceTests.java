@@ -53,7 +53,7 @@ class BranchResourceTests {
 	@ValueSource(strings = { "id INTEGER PRIMARY KEY, a", "a, id INTEGER, PRIMARY KEY (id)",
 			"id INTEGER PRIMARY KEY AUTOINCREMENT, a" })
 	void equalNewRowsStayApart(String columns) throws SQLException {
-		Connection branch = begin("CREATE TABLE t (" + columns + ")", "INSERT INTO t (a) VALUES (0)");
+		Connection branch = begin("/* verbatim */ CREATE TABLE t (" + columns + ")", "INSERT INTO t (a) VALUES (0)");
 		Connection plain = node.connect("");
 		for (int round = 1; round <= 2; round++) {
 			run(plain, "INSERT INTO t (a) VALUES (1)");
