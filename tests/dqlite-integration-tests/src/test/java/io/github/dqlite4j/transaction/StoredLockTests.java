@@ -155,7 +155,7 @@ class StoredLockTests {
 	void adviceForExcludeKeepsOverlapsOut(String lock) throws Exception {
 		assertThatExceptionOfType(SQLException.class)
 			.isThrownBy(() -> Sql.execute(this.owner, "create table t (a int, exclude using gist (a with =))"))
-			.withMessageContaining("BEGIN SELECT pg_advisory_xact_lock(");
+			.withMessageContaining("PERFORM pg_advisory_xact_lock(");
 		Sql.execute(
 				this.owner, "create trigger guard before insert on stay begin " + lock
 						+ "; select raise(abort, 'overlap') where " + OVERLAP + "; end",

@@ -60,7 +60,8 @@ final class ConstraintParser {
 			return false;
 		}
 		Cursor.Mark start = this.cursor.mark();
-		boolean found = this.cursor.isAt("EXCLUDE", "USING") || skipsToTerms();
+		boolean found = this.cursor.isAt("EXCLUDE", "USING") || this.cursor.is(0, "EXCLUDE") && this.cursor.is(1, '(')
+				|| skipsToTerms();
 		this.cursor.returnTo(start);
 		return found;
 	}
