@@ -56,6 +56,15 @@ class TableChangeTests {
 				"insert into visit values (1, 1), (2, 7)", "insert into note values (1, 7)", "delete from log");
 	}
 
+	@Test
+	void replacesAViewThatAnotherOneNeeds() throws Exception {
+		this.database.execute("create view richest as select * from rich");
+		this.database.apply("- createView: {viewName: rich, replaceIfExists: true, "
+				+ "selectQuery: 'select id, upper_name, credit from customer where credit > 0'}");
+		assertThat(this.database.query("select * from rich order by id")).containsExactly("1|ADA|1", "7|BOB|20");
+		assertThat(this.database.query("select * from richest order by id")).containsExactly("1|ADA", "7|BOB");
+	}
+
 	/**
 	 * SQLite needs a new table for each of these changes.
 	 */

@@ -66,6 +66,7 @@ class DoubtTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"',
 			textBlock = """
+					create view v as select a::text from t // /* verbatim */ alter table t rename to u // select * from v | has renamed one of its tables
 					update t set gone = false                                                                  | gone IN (0, 'f')
 					create schema shop; set search_path = shop; delete from t                                  | public.t SET SCHEMA shop
 					""")
@@ -77,7 +78,7 @@ class DoubtTests {
 		Logger definitions = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.jdbc.internal.definitions");
 		definitions.addAppender(this.log);
 		try {
-			Sql.execute(url, script);
+			Sql.execute(url, script.split(" // "));
 		}
 		finally {
 			definitions.detachAppender(this.log);

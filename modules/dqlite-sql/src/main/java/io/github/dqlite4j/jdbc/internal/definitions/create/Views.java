@@ -144,20 +144,22 @@ public final class Views {
 		List<SchemaObject> working = dependents.working();
 		DependentViews.replace(catalog, view, definition);
 		List<String> after = requireRunnable(catalog, old.fullName());
+		// the engine can't tell the columns of a view that only the driver can run
+		boolean known = !after.isEmpty();
 		// an older view may have followed its table, and have other columns by now
-		if (StatementParser.parse(view.sql()) instanceof Statement.Derived tree && WrittenView.isMarked(tree)
+		if (known && StatementParser.parse(view.sql()) instanceof Statement.Derived tree && WrittenView.isMarked(tree)
 				&& !WrittenView.isOutdated(WrittenView.restore(view.sql(), tree))) {
 			requireColumns(view.name(), before, after);
 		}
 		List<String> added = after.stream().filter((column) -> !ObjectName.isAmong(column, before)).toList();
-		if (!working.isEmpty() && !added.isEmpty()) {
+		if (!known || !added.isEmpty()) {
 			// only the old query tells what their names mean
 			DependentViews.replace(catalog, catalog.get(old.fullName()).object(), view.create());
 			dependents.keep(added);
 			DependentViews.replace(catalog, view, definition);
 		}
 		for (SchemaObject dependent : working) {
-			if (!catalog.isReadable(dependent)) {
+			if (known && !catalog.isReadable(dependent)) {
 				throw SqlErrors.syntax(
 						"The view " + dependent.name() + " needs a column that " + view.name()
 								+ " would lose. Keep the column, or drop that view first",
