@@ -23,6 +23,7 @@ import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.Parameters;
 import io.r2dbc.spi.R2dbcBadGrammarException;
 import io.r2dbc.spi.R2dbcDataIntegrityViolationException;
+import io.r2dbc.spi.R2dbcException;
 import io.r2dbc.spi.R2dbcNonTransientResourceException;
 import io.r2dbc.spi.R2dbcType;
 import io.r2dbc.spi.Result;
@@ -69,6 +70,16 @@ class StatementTests {
 			.containsExactly("abac");
 		assertThatIllegalArgumentException().isThrownBy(() -> statement("select ?, $1"))
 			.withMessageContaining("number all markers or none");
+	}
+
+	@Test
+	void aStringBesideANumberMustBeOne() {
+		await(update(this.connection, "create table n (id int); insert into n values (1), (20)"));
+		String delete = "delete from n where id < $1 and id + 1 <> $1";
+		assertFails(counts(statement(delete).bind(0, "x").execute()), R2dbcException.class, "22P02");
+		assertFails(counts(statement(delete).bind(0, "0").add().bind(0, "0,5").execute()), R2dbcException.class,
+				"22P02");
+		assertThat(all(counts(statement(delete).bind(0, "3").execute()))).containsExactly(1L);
 	}
 
 	@Test
