@@ -77,6 +77,7 @@ class MetadataProductTests extends AbstractMetadataTests {
 			// as in PostgreSQL, these names stand for another one
 			String expected = switch (name) {
 				case "DECIMAL", "DEC", "NUMBER" -> "numeric|" + Types.NUMERIC;
+				case "STRING" -> "text|" + Types.VARCHAR;
 				case "BOOLEAN" -> "bool|" + Types.BOOLEAN;
 				default -> type.substring(0, type.lastIndexOf('|'));
 			};

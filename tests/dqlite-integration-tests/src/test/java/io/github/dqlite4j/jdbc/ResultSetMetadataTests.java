@@ -108,7 +108,7 @@ class ResultSetMetadataTests extends AbstractMetadataTests {
 					select a.NAME n from author a                                   | Author.n varchar
 					select distinct "a"."name" as x from main.Author as a           | Author.x varchar
 					select name from author union select 'x' where 0                   | Author.name varchar
-					select name + 1 as n from author                                | .n NULL
+					select upper(name) as n from author                             | .n text
 					select 'name' from author                                       | .?column? text
 					select name isnull from author                                  | .?column? bool
 					select name is distinct from 'x' as d from author               | .d bool

@@ -174,8 +174,8 @@ class SchemaChangeTests extends AbstractMetadataTests {
 		change("drop table t; create table t (a int, b int)");
 		assertThat(types("select a, b from t")).containsExactly("int4", "int4");
 		change("drop table t; create table t (a int, b varchar(10)); insert into t values (1, 'x')");
-		assertThat(types("select a, b from t")).containsExactly("INT", "varchar");
-		assertThat(types("select b, a from t")).containsExactly("varchar", "INT");
+		assertThat(types("select a, b from t")).containsExactly("int4", "varchar");
+		assertThat(types("select b, a from t")).containsExactly("varchar", "int4");
 	}
 
 	private List<String> types(String sql) throws SQLException {

@@ -67,7 +67,7 @@ class SpelledKeyBatchTests {
 			String sql = VERBS.get((run < CASES) ? 0 : random.nextInt(VERBS.size())) + " into t (k, a) values (?, ?)";
 			boolean mixed = run >= CASES && random.nextInt(3) == 0;
 			List<Row> rows = rows(type, mixed, run % CASES, random);
-			String before = random.nextBoolean() ? "select 1" : "update t set a = -1 where a = " + (PARENTS - 1);
+			String before = random.nextBoolean() ? "select 1" : "update t set a = -1 where a = '" + (PARENTS - 1) + "'";
 			Sql.execute(connection, before);
 			// a batch that needs several translations stops at its first failure
 			Outcome expected = runSingly(connection, sql, rows, mixed);

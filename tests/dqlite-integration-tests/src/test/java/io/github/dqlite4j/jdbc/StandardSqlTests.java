@@ -88,8 +88,8 @@ class StandardSqlTests {
 			.containsExactly("7a1e0ec6-ca83-460a-9b5b-54f7d5b01cd7");
 		LocalDateTime time = LocalDateTime.of(2026, 11, 21, 14, 30, 5, 123_000_000);
 		assertThat(query("select cast(? as date)", time)).containsExactly("2026-11-21");
-		assertThat(query("select cast(? as time) = ?", time, time.toLocalTime())).containsExactly("1");
-		assertThat(query("select cast(? as timestamp) = ?", time, time)).containsExactly("1");
+		assertThat(query("select cast(? as time) = ?", time, time.toLocalTime())).containsExactly("t");
+		assertThat(query("select cast(? as timestamp) = ?", time, time)).containsExactly("t");
 	}
 
 	@Test
