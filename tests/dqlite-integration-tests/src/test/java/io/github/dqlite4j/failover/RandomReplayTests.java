@@ -47,6 +47,11 @@ class RandomReplayTests extends ReplayCluster {
 			"UPDATE note SET n = n + 1 WHERE k = %d", "UPDATE note SET n = n + 1 WHERE k = %d RETURNING id, n, at",
 			"SELECT * FROM note WHERE k = %d", UPDATE_NEWEST, "SAVEPOINT s", "ROLLBACK TO s");
 
+	/**
+	 * The model gets other IDs, because none is given twice.
+	 */
+	private static final Pattern ID = Pattern.compile("^\\[\\d+\\|");
+
 	private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\d[ T][\\d:.]+");
 
 	@Test
@@ -64,11 +69,9 @@ class RandomReplayTests extends ReplayCluster {
 						CREATE FUNCTION touch() RETURNS trigger AS $$ BEGIN NEW.at := now(); RETURN NEW; END $$ LANGUAGE plpgsql;
 						CREATE TRIGGER touch BEFORE INSERT OR UPDATE ON note FOR EACH ROW EXECUTE FUNCTION touch()""",
 				"CREATE TRIGGER idle AFTER INSERT ON item BEGIN " + UPDATE_NEWEST + "; END");
-		// with row locks, the rollback of the model would not give its IDs back
-		compare("rowLocks=false", NOTES,
-				"SELECT id, k, n FROM note UNION ALL SELECT max(id), NULL, NULL FROM big "
-						+ "UNION ALL SELECT seq, NULL, 0 FROM sqlite_sequence WHERE name = 'note' ORDER BY 1, 2, 3",
+		compare("rowLocks=false", NOTES, "SELECT k, n FROM note UNION ALL SELECT -1, count(*) FROM big ORDER BY 1",
 				"DELETE FROM note WHERE k = %d");
+		assertThat(stored("SELECT seq < 40000 FROM sqlite_sequence WHERE name = 'note'")).containsExactly("t");
 	}
 
 	/**
@@ -119,13 +122,17 @@ class RandomReplayTests extends ReplayCluster {
 		return script;
 	}
 
+	private static String comparable(String sql, String rows) {
+		return TIME.matcher(sql.contains("note") ? ID.matcher(rows).replaceFirst("[id|") : rows).replaceAll("time");
+	}
+
 	private static List<String> results(Connection connection, List<String> script) throws SQLException {
 		List<String> results = new ArrayList<>();
 		for (String sql : script) {
 			try (Statement statement = connection.createStatement()) {
-				results.add(sql.matches("SELECT.*|.*RETURNING.*")
-						? TIME.matcher(Sql.rows(connection, sql).toString()).replaceAll("time")
-						: String.valueOf(statement.executeUpdate(sql)));
+				results
+					.add(sql.matches("SELECT.*|.*RETURNING.*") ? comparable(sql, Sql.rows(connection, sql).toString())
+							: String.valueOf(statement.executeUpdate(sql)));
 			}
 			catch (SQLIntegrityConstraintViolationException ex) {
 				results.add(ex.getSQLState());
