@@ -43,10 +43,9 @@ public sealed interface Definition extends Statement {
 	 * @param conditional whether it says IF EXISTS
 	 * @param table the table behind ON, or {@code null}
 	 * @param cascades whether it says CASCADE
-	 * @param foreign whether SQLite can't read it
 	 */
 	record Drop(String object, List<Identifier> names, boolean temporary, boolean conditional,
-			@Nullable Identifier table, boolean cascades, boolean foreign) implements Definition {
+			@Nullable Identifier table, boolean cascades) implements Definition {
 
 		/**
 		 * Return the names without schemas.

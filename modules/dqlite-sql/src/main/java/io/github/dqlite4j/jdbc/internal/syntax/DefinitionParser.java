@@ -359,11 +359,13 @@ final class DefinitionParser {
 
 	private Statement drop() throws SQLException {
 		boolean temporary = this.cursor.is(1, "TABLE") && this.cursor.skip("TEMPORARY");
-		boolean foreign = temporary || this.cursor.skip("MATERIALIZED");
+		this.cursor.skip("MATERIALIZED");
 		Cursor.require(this.cursor.isAny(DROPPED));
 		String object = this.cursor.take().text().toUpperCase(Locale.ROOT);
 		String statement = "DROP " + object;
-		foreign |= object.equals("INDEX") && this.cursor.remaining() > 1 && this.cursor.skip("CONCURRENTLY");
+		if (object.equals("INDEX") && this.cursor.remaining() > 1) {
+			this.cursor.skip("CONCURRENTLY");
+		}
 		boolean conditional = this.cursor.skip("IF", "EXISTS");
 		List<Identifier> names = new ArrayList<>();
 		do {
@@ -373,7 +375,6 @@ final class DefinitionParser {
 			}
 		}
 		while (this.cursor.skip(','));
-		foreign |= names.size() > 1 || !this.cursor.isAtEnd();
 		// H2 also has it here
 		conditional |= this.cursor.skip("IF", "EXISTS");
 		Identifier table = ((object.equals("INDEX") || object.equals("TRIGGER")) && this.cursor.skip("ON"))
@@ -385,7 +386,7 @@ final class DefinitionParser {
 			this.cursor.skipOne();
 		}
 		this.cursor.expectEnd(statement);
-		return new Definition.Drop(object, names, temporary, conditional, table, cascades, foreign);
+		return new Definition.Drop(object, names, temporary, conditional, table, cascades);
 	}
 
 	private Statement truncate() {

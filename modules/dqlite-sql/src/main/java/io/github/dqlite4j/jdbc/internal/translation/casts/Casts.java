@@ -42,7 +42,7 @@ public final class Casts {
 			"(?i)(TSVECTOR|TSQUERY|(INT[48]|NUM|TS|TSTZ|DATE)RANGE|GEOMETRY|GEOGRAPHY|POINT|VECTOR|HSTORE|MONEY)\\b.*");
 
 	private static final Pattern WRITTEN_TYPES = Pattern.compile(
-			"(?i)(INTERVAL|INET|CIDR|MACADDR|MONEY|TIMETZ|VARBIT)\\b|TIME\\b.*WITH\\s|BIT\\s*+(VARYING|\\((?!1\\)))");
+			"(?i)(INTERVAL|INET|CIDR|MACADDR|MONEY|TIMETZ|VARBIT|(VAR)?BIT_BLOB)\\b|TIME\\b.*WITH\\s|BIT\\s*+(VARYING|\\((?!1\\)))");
 
 	private Casts() {
 	}
