@@ -152,7 +152,7 @@ final class StandardSql {
 
 	/**
 	 * In {@code INSERT … SELECT ? FROM t HAVING count(*) = 0}, the engine requires an
-	 * aggregate function among the selected values.
+	 * aggregate function among the selected values. Unlike a sum, this one fits any type.
 	 */
 	private static String withAggregate(String sql, SqlTokens tokens) {
 		tokens.skipTo(SELECT);
@@ -166,7 +166,7 @@ final class StandardSql {
 		int end = Math.max(tokens.previousEnd(), start);
 		tokens.skipTo(BEHIND_CONDITION);
 		return tokens.skip("HAVING")
-				? sql.substring(0, start) + "ifnull(" + sql.substring(start, end) + ", sum(NULL))" + sql.substring(end)
+				? sql.substring(0, start) + "ifnull(" + sql.substring(start, end) + ", max(NULL))" + sql.substring(end)
 				: sql;
 	}
 

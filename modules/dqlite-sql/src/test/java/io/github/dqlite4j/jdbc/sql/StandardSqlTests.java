@@ -29,7 +29,7 @@ class StandardSqlTests {
 					UPDATE OR IGNORE "t" "a" SET b = (SELECT 1 FETCH FIRST 1 ROW ONLY) | UPDATE OR IGNORE "t" AS "a" SET b = (SELECT 1 LIMIT 1)
 					delete from t a where a.b = 1                            | delete from t AS a where a.b = 1
 					delete from t a                                          | delete from t AS a
-					insert into t (a) select ? from t where b = ? having count(*) = 0 | insert into t (a) select ifnull(?, sum(NULL)) from t where b = ? having count(*) = 0
+					insert into t (a) select ? from t where b = ? having count(*) = 0 | insert into t (a) select ifnull(?, max(NULL)) from t where b = ? having count(*) = 0
 					select cast(a as date), CAST (b AS timestamp(6) with time zone) from t | select date(a), (b) from t
 					update t set a = cast(? as jsonb), b = cast(? as uuid), c = 1 | update t set a = (?), b = (?), c = 1
 					select cast(cast(max(a, b) as date) as text) from t      | select cast(date(max(a, b)) as text) from t
