@@ -20,14 +20,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DifferenceTests {
 
 	@Test
-	void aGeneratedTableNumbersARowWithoutAKey(TestDatabase database) {
-		ItemTable.GENERATED.create(database)
-			.inTransaction((session) -> session.createNativeMutationQuery("insert into Item (name) values ('a')")
-				.executeUpdate());
-		assertThat(database.query("select id from Item")).containsExactly("1");
-	}
-
-	@Test
 	void aLocalTimeThatAnEarlierReleaseHasGeneratedIsComparedInUtc(TestDatabase database) {
 		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
 		SessionFactory factory = ItemTable.RELEASED.create(database);

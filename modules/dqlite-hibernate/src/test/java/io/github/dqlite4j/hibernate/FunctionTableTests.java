@@ -24,7 +24,7 @@ class FunctionTableTests {
 			""")
 	void entryWorksInAQueryADefaultACheckAnEscapeAndHql(String call, String expected, TestDatabase database) {
 		assertThat(database.query("select " + call)).containsExactly(expected);
-		database.execute("create table t (id integer, v text default (%1$s) check (v = %1$s))".formatted(call));
+		database.execute("create table t (id integer, v text default (%1$s) check (v = (%1$s)::text))".formatted(call));
 		database.execute("insert into t (id) values (1)");
 		assertThat(database.query("select v from t")).containsExactly(expected);
 		assertThatIllegalStateException().isThrownBy(() -> database.execute("insert into t values (2, 'other')"))

@@ -92,8 +92,9 @@ class FunctionTypeTests {
 			assertThat(holds(session, "jsonb_exists(doc, :p) = true", "a")).isTrue();
 			assertThat(select(session, "upper(to_char(due, 'YYYY'))")).isEqualTo("2026");
 			assertThat(select(session, "cast(date_part('month', due) as Double) / 2")).isEqualTo(1.5);
-			assertThat(select(session, "timestampadd(day, 1, to_timestamp(0))")).hasToString("1970-01-02T00:00Z");
-			assertThat(select(session, "date_trunc('minute', to_timestamp(61))")).hasToString("1970-01-01T00:01Z");
+			assertThat(select(session, "timestampadd(day, 1, to_timestamp(0))"))
+				.isEqualTo(Instant.ofEpochSecond(86_400));
+			assertThat(select(session, "date_trunc('minute', to_timestamp(61))")).isEqualTo(Instant.ofEpochSecond(60));
 			assertThat(select(session, "new " + Line.class.getName() + "(initcap(name), make_date(2026, qty, 1))"))
 				.isEqualTo(new Line("Red Pen", LocalDate.of(2026, 3, 1)));
 			session.createMutationQuery("update Item set due = make_date(2027, 1, 2), seen = to_timestamp(5)")

@@ -1,10 +1,10 @@
 package io.github.dqlite4j.hibernate.function;
 
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -92,7 +92,7 @@ record SignatureTypeResolver(String name, SqlFunction function) implements Funct
 			case DATE -> LocalDate.class;
 			case TIME -> LocalTime.class;
 			case TIMESTAMP -> LocalDateTime.class;
-			case INSTANT -> OffsetDateTime.class;
+			case INSTANT -> Instant.class;
 			default -> Object.class;
 		};
 	}
