@@ -60,8 +60,9 @@ record TestDatabase(String url, Path directory) {
 	}
 
 	List<String> applied() throws SQLException {
-		return query("select coalesce(version, 'R') || ' ' || description || ' ' || success from flyway_schema_history "
-				+ "order by installed_rank");
+		return query(
+				"select coalesce(version, 'R') || ' ' || description || ' ' || success::int from flyway_schema_history "
+						+ "order by installed_rank");
 	}
 
 }

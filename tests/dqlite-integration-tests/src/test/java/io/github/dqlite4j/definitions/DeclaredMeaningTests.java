@@ -116,7 +116,7 @@ class DeclaredMeaningTests {
 				"insert into t values (1, 'sad', null)", "call dolt_commit('-Am', 'first')",
 				"alter type mood rename value 'sad' to 'low'", "update t set id = 1",
 				"call dolt_commit('-Am', 'renamed')", "drop type mood cascade", "call dolt_commit('-Am', 'dropped')");
-		assertThat(rows(connection, "select a, changed is null from t as of 'HEAD~1'")).containsExactly("low|0");
+		assertThat(rows(connection, "select a, changed is null from t as of 'HEAD~1'")).containsExactly("low|f");
 		execute(connection, "call dolt_reset('--hard', 'HEAD~2')", "alter type mood add value 'fine'",
 				"insert into t (id, a) values (2, 'fine')");
 		assertThat(rows(connection, "select a, changed from t order by a")).containsExactly("sad|null", "fine|null");

@@ -174,8 +174,7 @@ public final class ReleasedData {
 	private static void verifyTextArray(String url) throws SQLException {
 		try (Connection connection = DriverManager.getConnection(url)) {
 			Sql.execute(connection, "INSERT INTO post VALUES (3, '{b,c}')");
-			// only the column's named check lets an array be read as a text
-			expect(connection, "SELECT id FROM post WHERE tags LIKE '%c%' AND 'b' = ANY (tags)", "3");
+			expect(connection, "SELECT id FROM post WHERE tags::text LIKE '%c%' AND 'b' = ANY (tags)", "3");
 			expect(connection, "SELECT id FROM post WHERE 'b' = ANY (tags) ORDER BY id", "1", "3");
 		}
 	}
@@ -208,7 +207,7 @@ public final class ReleasedData {
 				"invalid|12 apples|70000|12345.50|too long|maybe|2023-02-30|noon|no uuid|{broken",
 				"spelled|1.5||n/a|12345|2|29.02.2024|2024-02-29T14:30:00+02:00|123E4567E89B12D3A456426614174000"
 						+ "|{\"a\": 1, \"a\": 2}",
-				"valid|1|2|3.25|abc|1|2024-02-29|2024-02-29 14:30:00|123e4567-e89b-12d3-a456-426614174000|{\"a\": 1}",
+				"valid|1|2|3.25|abc|t|2024-02-29|2024-02-29 14:30:00|123e4567-e89b-12d3-a456-426614174000|{\"a\": 1}",
 				"null|3000000000" + "|null".repeat(8));
 	}
 

@@ -266,6 +266,11 @@ public final class Table {
 	 * A generated id is a whole number, whatever its type is called until it is stored.
 	 */
 	private SqlType type(TableDefinition.Column column, boolean rowid) {
+		// Flyway's history has a boolean in PostgreSQL, and all releases store an INTEGER
+		if (column.name().equals("success") && column.declaredType().equals("INTEGER")
+				&& this.definition.columns().get(0).name().equals("installed_rank")) {
+			return SqlType.of(SqlType.Kind.BOOLEAN);
+		}
 		List<String> labels = EnumArrayColumn.labels(column);
 		SqlType declared = labels.isEmpty() ? WideDecimals.type(this.definition, column)
 				: ArrayType.ofEnum(labels).sqlType();
