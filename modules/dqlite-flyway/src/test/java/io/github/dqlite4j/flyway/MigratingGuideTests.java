@@ -91,7 +91,7 @@ class MigratingGuideTests {
 				+ "INSERT INTO invoice (customer_id) VALUES (1)");
 		assertThat(database.query("SELECT id, state FROM invoice")).as("IDs start at 1 and are never reused")
 			.containsExactly("1|open", "3|open");
-		assertThat(database.query("SELECT length(ref), credit FROM customer WHERE created_at <= now()"))
+		assertThat(database.query("SELECT length(ref::text), credit FROM customer WHERE created_at <= now()"))
 			.containsExactly("36|1.24");
 		for (String refused : List.of("INSERT INTO invoice (customer_id) VALUES (99)",
 				"INSERT INTO customer (email) VALUES ('ada@example.org')", "UPDATE invoice SET state = 'lost'")) {
