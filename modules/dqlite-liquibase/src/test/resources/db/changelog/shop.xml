@@ -88,7 +88,7 @@
 			<sqlCheck expectedResult="0">SELECT count(*) FROM product WHERE price &lt; 0</sqlCheck>
 			<dbms type="dqlite"/>
 		</preConditions>
-		<createView viewName="cheap" replaceIfExists="true">SELECT name FROM product WHERE price &lt; 5</createView>
+		<createView viewName="cheap" replaceIfExists="true">SELECT id, name FROM product WHERE price &lt; 5</createView>
 		<sql splitStatements="false">
 			CREATE TRIGGER product_listed AFTER UPDATE OF listed ON product BEGIN
 				UPDATE product SET amount = 0 WHERE id = new.id;

@@ -88,7 +88,7 @@ class ChangeLogLockTests {
 	void lockIsReleasedAfterAnotherThreadHasEndedItsUpdate() throws Exception {
 		this.database.changeSet("id: 1", "- customChange: {class: " + EndOfOtherUpdate.class.getName() + "}\n")
 			.update();
-		assertThat(this.database.query("select LOCKED from DATABASECHANGELOGLOCK")).containsExactly("0");
+		assertThat(this.database.query("select LOCKED from DATABASECHANGELOGLOCK")).containsExactly("f");
 		assertThat(this.database.query("select id from DATABASECHANGELOG")).containsExactly("1");
 	}
 
@@ -102,7 +102,7 @@ class ChangeLogLockTests {
 		assertThat(this.database.query("select id from DATABASECHANGELOG")).containsExactly("1");
 		assertThat(this.database.query("select name from sqlite_schema where name in ('one', 'two')"))
 			.containsExactly("one");
-		assertThat(this.database.query("select LOCKED from DATABASECHANGELOGLOCK")).containsExactly("0");
+		assertThat(this.database.query("select LOCKED from DATABASECHANGELOGLOCK")).containsExactly("f");
 	}
 
 	@Test
@@ -112,7 +112,7 @@ class ChangeLogLockTests {
 			.changeSet("id: 2", "- sql: {sql: 'create table three (id int)'}\n")
 			.update();
 		assertThat(this.database.query("select id from DATABASECHANGELOG")).containsExactly("1", "2");
-		assertThat(this.database.query("select LOCKED from DATABASECHANGELOGLOCK")).containsExactly("0");
+		assertThat(this.database.query("select LOCKED from DATABASECHANGELOGLOCK")).containsExactly("f");
 	}
 
 	@Test

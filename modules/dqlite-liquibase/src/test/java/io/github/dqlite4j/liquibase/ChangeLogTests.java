@@ -44,9 +44,10 @@ class ChangeLogTests {
 	void updatesRollsBackAndUpdatesAgain() throws Exception {
 		run((liquibase) -> liquibase.update("test"));
 		List<String> schema = schema();
-		assertThat(this.database
-			.query("select id, name, price, amount, listed, trim(added), built, details, supplier from product"))
-			.containsExactly("1000|Bob's pen|1.50|5|0|2026-03-01 10:15:30.000000000|2026-01-31|1.10|unknown");
+		assertThat(this.database.query("select id, name, price, amount, listed, built, details, supplier from product"))
+			.containsExactly("1000|Bob's pen|1.50|5|f|2026-01-31|1.10|unknown");
+		assertThat(this.database.query("/* verbatim */ select trim(added) from product"))
+			.containsExactly("2026-03-01 10:15:30.000000000");
 		assertThat(this.database.query("select code, name from category order by code")).containsExactly("INK|Inks",
 				"PAP|Paper", "PEN|Pens");
 		assertThat(this.database.query("select nextval('invoice_seq')")).containsExactly("100");

@@ -118,12 +118,14 @@ class TableChangeTests {
 
 	@Test
 	void rejectsAForeignKeyThatRowsViolate() throws Exception {
-		this.database.execute("insert into log values ('9')");
-		assertThatExceptionOfType(LiquibaseException.class).isThrownBy(() -> this.database.apply("""
-				- addForeignKeyConstraint: {baseTableName: log, baseColumnNames: entry, constraintName: log_customer,
-				    referencedTableName: customer, referencedColumnNames: id}"""))
-			.withMessageContaining("1 rows of log refer to missing rows of customer");
-		assertThat(this.database.query("select count(*) from pragma_foreign_key_list('log')")).containsExactly("0");
+		this.database.execute("create table gift (customer bigint)", "insert into gift values (9)");
+		assertThatExceptionOfType(LiquibaseException.class)
+			.isThrownBy(() -> this.database
+				.apply("""
+						- addForeignKeyConstraint: {baseTableName: gift, baseColumnNames: customer, constraintName: gift_customer,
+						    referencedTableName: customer, referencedColumnNames: id}"""))
+			.withMessageContaining("1 rows of gift refer to missing rows of customer");
+		assertThat(this.database.query("select count(*) from pragma_foreign_key_list('gift')")).containsExactly("0");
 	}
 
 	@Test
@@ -202,7 +204,7 @@ class TableChangeTests {
 					    - column: {name: token, type: varchar(32), defaultValueComputed: lower(hex(randomblob(4)))}
 					""");
 		assertThat(this.database.query("select id, email, active, home_id, length(token) from customer"))
-			.containsExactly("1|null|1|null|8", "7|null|1|null|8");
+			.containsExactly("1|null|t|null|8", "7|null|t|null|8");
 		assertThat(
 				this.database.query("select \"table\", \"from\" from pragma_foreign_key_list('customer') order by 2"))
 			.containsExactly("customer|friend_id", "region|home_id", "region|region_id");
