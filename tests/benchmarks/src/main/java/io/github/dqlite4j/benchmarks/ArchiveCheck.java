@@ -192,7 +192,7 @@ public final class ArchiveCheck {
 			.snapshots(8, 32);
 		try (DqliteNode node = builder.setting(NodeKey.ARCHIVE, this.url).start();
 				Connection connection = DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/app")) {
-			Sql.execute(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)");
+			Sql.execute(connection, "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)");
 			awaitArchived(node);
 			for (int i = 0; i < megabytes; i++) {
 				Sql.execute(connection, Database.MEGABYTE_OF_ROWS);

@@ -117,7 +117,7 @@ public final class ConcurrencyCheck {
 		try (Connection connection = DriverManager.getConnection(this.url);
 				PreparedStatement select = connection.prepareStatement(Database.SELECT);
 				PreparedStatement insert = connection
-					.prepareStatement("INSERT INTO sale (item, name, price) VALUES (1, 'x', 0)")) {
+					.prepareStatement("/* verbatim */ INSERT INTO sale (item, name, price) VALUES (1, 'x', 0)")) {
 			CompletableFuture<Long> slow = CompletableFuture.supplyAsync(this::runSlowQuery);
 			for (int i = 0; !slow.isDone(); i++) {
 				long start = System.nanoTime();

@@ -117,7 +117,7 @@ record Trial(Round round, List<AutoCloseable> resources) {
 	 */
 	private static Trial largeUpdates(Servers servers) throws SQLException {
 		Connection connection = Servers.connect(servers.url(Route.DIRECT, 0));
-		Sql.execute(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)");
+		Sql.execute(connection, "/* verbatim */ CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)");
 		for (int i = 0; i < LARGE_MEGABYTES; i++) {
 			Sql.execute(connection, Database.MEGABYTE_OF_ROWS);
 		}

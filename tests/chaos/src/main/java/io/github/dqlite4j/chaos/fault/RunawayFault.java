@@ -46,7 +46,8 @@ final class RunawayFault implements Fault {
 	private static final List<String> HOGS = List.of(
 			"SELECT a.content || b.id AS " + NAME + " FROM cargo a, cargo b WHERE b.id <= 80 ORDER BY 1",
 			"SELECT length(group_concat(a.content)) AS " + NAME + " FROM cargo a, cargo b WHERE b.id <= 80",
-			"INSERT INTO cargo SELECT NULL AS " + NAME + ", -1, a.content FROM cargo a, cargo b WHERE b.id <= 80");
+			"/* verbatim */ INSERT INTO cargo SELECT NULL AS " + NAME
+					+ ", -1, a.content FROM cargo a, cargo b WHERE b.id <= 80");
 
 	private static final int MOST_STATEMENTS = 24;
 
