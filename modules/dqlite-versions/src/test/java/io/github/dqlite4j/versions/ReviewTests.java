@@ -43,9 +43,9 @@ class ReviewTests {
 			assertThat(rows.next()).isFalse();
 		}
 		assertThat(shop.query("SELECT to_id FROM dolt_diff('main..f', 't')")).containsExactlyInAnyOrder("1", "2");
-		assertThat(shop.query("SELECT * FROM dolt_diff_summary('main...f')")).containsExactly("t t modified 1 0",
-				" u added 1 1");
-		assertThat(shop.query("SELECT * FROM dolt_diff_summary('f', 'main', 'U')")).containsExactly("u  dropped 1 1");
+		assertThat(shop.query("SELECT * FROM dolt_diff_summary('main...f')")).containsExactly("t t modified t f",
+				" u added t t");
+		assertThat(shop.query("SELECT * FROM dolt_diff_summary('f', 'main', 'U')")).containsExactly("u  dropped t t");
 		assertThat(shop.query("SELECT message FROM dolt_log('main..f')"))
 			.containsExactly("CREATE TABLE u AS SELECT 1 AS x", "UPDATE t SET a = 6 WHERE id = 1");
 		assertThat(shop.query("SELECT count(*) FROM dolt_log('main...f') UNION ALL SELECT count(*) FROM dolt_log('f') "
@@ -89,12 +89,12 @@ class ReviewTests {
 		shop.commit("UPDATE t SET a = 5");
 		shop.run("CALL dolt_merge('f', '-m', 'merge')", "DROP TABLE t", "DROP TABLE empty");
 		String diff = "SELECT coalesce(message, commit_hash), table_name, data_change, schema_change FROM dolt_diff";
-		assertThat(shop.query(diff)).startsWith("WORKING empty 0 1", "WORKING t 1 1");
+		assertThat(shop.query(diff)).startsWith("WORKING empty f t", "WORKING t t t");
 		shop.run("CALL dolt_commit('-am', 'drop')", "CREATE TABLE filled AS SELECT 1 AS y", "CREATE TABLE bare (y)",
 				"CREATE VIEW v AS SELECT 1", "DELETE FROM x", "CALL dolt_add('x')");
-		assertThat(shop.query(diff)).containsExactly("WORKING bare 0 1", "WORKING filled 1 1", "WORKING v 0 1",
-				"STAGED x 1 0", "drop empty 0 1", "drop t 1 1", "merge x 1 0", "UPDATE t SET a = 5 t 1 0",
-				"UPDATE x SET y = 2 x 1 0", "first empty 0 1", "first t 1 1", "first x 1 1");
+		assertThat(shop.query(diff)).containsExactly("WORKING bare f t", "WORKING filled t t", "WORKING v f t",
+				"STAGED x t f", "drop empty f t", "drop t t t", "merge x t f", "UPDATE t SET a = 5 t t f",
+				"UPDATE x SET y = 2 x t f", "first empty f t", "first t t t", "first x t t");
 	}
 
 	@Test

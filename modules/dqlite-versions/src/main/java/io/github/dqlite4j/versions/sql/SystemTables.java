@@ -84,12 +84,13 @@ record SystemTables(BranchVersions versions) {
 		for (String table : this.versions.present().database().strings("""
 				SELECT name FROM vc_live WHERE type = 'table'
 				AND name COLLATE NOCASE NOT IN (SELECT name FROM vc_schema WHERE gone IS NULL)""")) {
-			cases.append(" WHEN " + Literals.of(table) + " THEN CAST(EXISTS (SELECT 1 FROM main."
-					+ Database.quote(table) + ") AS INTEGER)");
+			cases.append(
+					" WHEN " + Literals.of(table) + " THEN EXISTS (SELECT 1 FROM main." + Database.quote(table) + ")");
 		}
 		return cases.isEmpty() ? Optional.empty()
-				: Optional.of("SELECT commit_hash, table_name, committer, email, date, message, coalesce(data_change, "
-						+ "CASE table_name" + cases + " END) AS data_change, schema_change FROM main.dolt_diff");
+				: Optional
+					.of("SELECT commit_hash, table_name, committer, email, date, message, coalesce(data_change = 1, "
+							+ "CASE table_name" + cases + " END) AS data_change, schema_change FROM main.dolt_diff");
 	}
 
 	private List<List<Object>> branches() throws SQLException {

@@ -131,8 +131,8 @@ record TableFunctions(BranchVersions versions) {
 		for (TableDiff table : compare(arguments.subList(0, refs)).tables()) {
 			if (arguments.size() == refs || table.table().equalsIgnoreCase(arguments.get(refs))) {
 				rows.add(List.of(table.type().equals("added") ? "" : table.table(),
-						table.type().equals("dropped") ? "" : table.table(), table.type(), table.dataChange() ? 1 : 0,
-						table.schemaChange() ? 1 : 0));
+						table.type().equals("dropped") ? "" : table.table(), table.type(), table.dataChange(),
+						table.schemaChange()));
 			}
 		}
 		if (rows.isEmpty() && arguments.size() > refs) {

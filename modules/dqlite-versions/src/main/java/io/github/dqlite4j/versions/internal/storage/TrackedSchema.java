@@ -54,8 +54,8 @@ public final class TrackedSchema {
 
 	/**
 	 * Detect changes of table definitions by clients without this module, and renew the
-	 * triggers of earlier formats. Each commit, merge and reset begins with this, under
-	 * the whole lock.
+	 * triggers and summaries of earlier formats. Each commit, merge and reset begins with
+	 * this, under the whole lock.
 	 * @return the names of the tables whose definition has changed since the last commit
 	 */
 	public Set<String> detectChanges() throws SQLException {
@@ -64,10 +64,14 @@ public final class TrackedSchema {
 			follow(redefined, false);
 			redefined = redefined();
 		}
-		for (int history : StoredFormat.withEarlierTriggers(this.database)) {
+		List<Integer> earlier = StoredFormat.withEarlierTriggers(this.database);
+		for (int history : earlier) {
 			for (String table : this.database.strings("SELECT name FROM vc_live WHERE history = ?", history)) {
 				renewTriggers(table, history);
 			}
+		}
+		if (!earlier.isEmpty()) {
+			this.attachments.recreateSummaries();
 		}
 		return redefined;
 	}

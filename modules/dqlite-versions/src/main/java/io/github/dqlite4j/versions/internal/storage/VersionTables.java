@@ -134,7 +134,7 @@ final class VersionTables {
 							AND EXISTS (SELECT 1 FROM vc_d_%1$d WHERE vc_old)""");
 		return """
 				CREATE VIEW dolt_diff AS SELECT t.hash AS commit_hash, t.name AS table_name, c.committer, c.email, c.date,
-					c.message, max(t.data) AS data_change, max(t.definition) AS schema_change FROM (
+					c.message, max(t.data) > 0 AS data_change, max(t.definition) > 0 AS schema_change FROM (
 					SELECT p.hash, x.name, x.data, x.definition FROM (%s) x JOIN vc_point p ON p.gen = x.gen AND p.live
 					UNION ALL SELECT hash, name, data, definition FROM vc_merged JOIN vc_merged_table USING (seq)
 						WHERE live AND (data OR definition)
