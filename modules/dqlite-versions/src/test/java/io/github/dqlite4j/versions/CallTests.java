@@ -20,7 +20,7 @@ class CallTests {
 
 	private static final String STATE = """
 			SELECT active_branch() UNION ALL SELECT name || hash FROM dolt_branches UNION ALL SELECT tag_name FROM dolt_tags
-			UNION ALL SELECT table_name || staged || status FROM dolt_status UNION ALL SELECT id || a || b FROM t""";
+			UNION ALL SELECT table_name || staged || status FROM dolt_status UNION ALL SELECT id::text || a || b FROM t""";
 
 	/**
 	 * Statements, each with a part of its error.

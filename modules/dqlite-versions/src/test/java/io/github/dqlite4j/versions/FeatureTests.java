@@ -44,8 +44,9 @@ class FeatureTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "SERIAL", "INTEGER" })
 	void insertsInsideWithUseTheIdsOfTheBranch(String key) throws SQLException {
-		Connection branch = branchAfter("CREATE TABLE sale (id " + key + " PRIMARY KEY, name TEXT)",
-				"CREATE TABLE line (id " + key + " PRIMARY KEY, sale INT REFERENCES sale, n INT NOT NULL)");
+		String create = key.equals("INTEGER") ? "/* verbatim */ CREATE TABLE" : "CREATE TABLE";
+		Connection branch = branchAfter(create + " sale (id " + key + " PRIMARY KEY, name TEXT)",
+				create + " line (id " + key + " PRIMARY KEY, sale INT REFERENCES sale, n INT NOT NULL)");
 		String both = "WITH s AS (INSERT INTO sale (name) VALUES (?) RETURNING id) INSERT INTO line (sale, n) SELECT id, ? FROM s RETURNING n";
 		for (Connection connection : List.of(branch, this.main)) {
 			try (PreparedStatement insert = connection.prepareStatement(both)) {

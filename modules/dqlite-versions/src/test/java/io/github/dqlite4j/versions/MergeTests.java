@@ -272,7 +272,7 @@ class MergeTests {
 	@Test
 	void valuesCanMoveUnderAUniqueIndexWithACondition() throws SQLException {
 		begin("ALTER TABLE person ADD COLUMN deleted INTEGER DEFAULT 0",
-				"CREATE UNIQUE INDEX present ON person (lower(name)) WHERE NOT deleted");
+				"CREATE UNIQUE INDEX present ON person (lower(name)) WHERE deleted = 0");
 		run(this.branch, "UPDATE person SET deleted = 1 WHERE id = 2", "UPDATE person SET name = 'Bob' WHERE id = 1");
 		merge();
 		assertThat(query(this.main, "SELECT name, deleted FROM person")).containsExactly("Bob 0", "Bob 1", "Cy 0");
@@ -332,7 +332,8 @@ class MergeTests {
 		}
 		run(this.branch, "UPDATE person SET name = 7, pet = 'dog' WHERE id = 1");
 		merge(MergeOptions.DEFAULT.withResolver(ConflictResolver.THEIRS));
-		assertThat(query(this.main, "SELECT name, pet FROM person WHERE id = 1")).containsExactly("7.0 dog");
+		assertThat(query(this.main, "SELECT name, typeof(name), pet FROM person WHERE id = 1"))
+			.containsExactly("7 real dog");
 	}
 
 	@Test

@@ -9,6 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -357,7 +358,8 @@ class MigrationMergeTests {
 						+ "ALTER TABLE t RENAME s TO text; ALTER TABLE t RENAME TO u; DROP TABLE d",
 				WRITES);
 		List<String> written = query(this.branch, "SELECT * FROM vc_alteration");
-		run(this.branch, "DROP TABLE vc_alteration", Files.readString(Path.of("src/test/resources/format-3.sql")));
+		run(this.branch, "DROP TABLE vc_alteration",
+				SqlParser.asStored(Files.readString(Path.of("src/test/resources/format-3.sql"))));
 		assertThat(query(this.branch, "SELECT * FROM vc_alteration")).isEqualTo(written);
 		run(this.main, "CALL dolt_merge('f')");
 		assertThat(query(this.main, "SELECT * FROM u WHERE id = 4")).containsExactly("4 275 44 fine 5");

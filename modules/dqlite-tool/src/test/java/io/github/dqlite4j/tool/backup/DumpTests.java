@@ -185,7 +185,7 @@ class DumpTests {
 		Path file = Files.writeString(directory.resolve("my.sql"), dump);
 		Tool.run("restore", "--mysql", "--url", node.url("types"), file.toString()).ok();
 		assertThat(Sql.rows(node.url("types"),
-				"select price, size, doc ->> 'a' from item where active and made = '2026-01-02 03:04:05.678'"))
+				"select price, size, doc ->> 'a' from item where active = 1 and made = '2026-01-02 03:04:05.678'"))
 			.containsExactly("12345678901234567890.1234|l|1");
 		Files.writeString(file, dump.replace("2026-01-02 03:04:05.678", "0000-00-00 00:00:00"));
 		Tool.run("restore", "--mysql", "--url", node.url("zero"), file.toString())
@@ -255,7 +255,8 @@ class DumpTests {
 					"it's sent|\\.");
 			assertThat(Sql.rows(connection, "select id from open_order")).containsExactly("2");
 			assertThat(Sql.rows(connection, "select count(*) from line where total = 3.3")).containsExactly("1");
-			assertThat(Sql.rows(connection, "insert into customer (name) values ('Bo') returning id, length(ref)"))
+			assertThat(
+					Sql.rows(connection, "insert into customer (name) values ('Bo') returning id, length(ref::text)"))
 				.as("the ID of a deleted row is not used again")
 				.containsExactly("4|36");
 			assertThat(Sql.rows(connection, "insert into \"order\" (customer_id) values (4) returning id, ticket"))

@@ -73,10 +73,13 @@ class ForeignDatabaseTests {
 		assertThat(run.err()).isEmpty();
 		try (Connection connection = node.connectTo("moved")) {
 			assertThat(Content.query(connection,
-					"select concat_ws('|', id, name, credit, active, trim(created), ref, array_to_string(tags, ','), hex(photo), exact, born, trim(made))"
+					"select concat_ws('|', id, name, credit, active, to_char(created at time zone 'UTC', 'YYYY-MM-DD HH24:MI:SS'), ref, array_to_string(tags, ','), hex(photo), exact, born, made)"
 							+ " from customer"))
-				.containsExactly("7|Ada|1.50|t|2026-11-21 13:30:00.000000000Z|123e4567-e89b-12d3-a456-426614174000|"
-						+ "a,b|00FF|12345678901234567890.5000000000|1815-12-10|2026-11-21 14:30:00.000000000");
+				.containsExactly("7|Ada|1.50|t|2026-11-21 13:30:00|123e4567-e89b-12d3-a456-426614174000|"
+						+ "a,b|00FF|12345678901234567890.5000000000|1815-12-10|2026-11-21 14:30:00");
+			assertThat(
+					Content.query(connection, "/* verbatim */ select trim(created) || '|' || trim(made) from customer"))
+				.containsExactly("2026-11-21 13:30:00.000000000Z|2026-11-21 14:30:00.000000000");
 			assertThat(Content.query(connection, "select sql from sqlite_schema where name = 'invoice'"))
 				.singleElement()
 				.asString()
@@ -133,8 +136,8 @@ class ForeignDatabaseTests {
 			assertThat(Sql.rows(connection, "insert into flyway_schema_history default values returning id"))
 				.containsExactly("3");
 			Sql.execute(connection, "insert into t (name) values ('ab')");
-			assertThat(Sql.rows(connection, "select length(id), size from t order by size")).containsExactly("36|s",
-					"36|l");
+			assertThat(Sql.rows(connection, "select length(id::text), size from t order by size"))
+				.containsExactly("36|s", "36|l");
 			assertThat(Sql.rows(connection, "select n from a order by n")).containsExactly("7", "8");
 			assertThat(Sql.rows(connection, "select name from t where name = 'AB'")).containsExactly("ab");
 			assertRejected(connection, "update t set size = 'xl'", "size");
