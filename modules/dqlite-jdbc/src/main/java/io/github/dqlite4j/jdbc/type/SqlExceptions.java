@@ -24,8 +24,8 @@ import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.text.EndOfType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,7 +122,7 @@ public final class SqlExceptions extends SqlErrors {
 		int code = ex.code();
 		return switch (code) {
 			case 275 -> {
-				String end = DeclaredId.explainEnd(message);
+				String end = EndOfType.explain(message);
 				yield (end != null) ? new SQLDataException(end, SqlState.SEQUENCE_GENERATOR_LIMIT_EXCEEDED, code)
 						: violation(message,
 								String.valueOf(ex.getMessage()).endsWith(": " + Constraint.Reference.FULL_MATCH)

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.text.EndOfType;
 
 /**
  * What was declared for a primary key of one whole number, or for an identity column.
@@ -36,10 +36,6 @@ public record DeclaredId(String type, Generation generation) {
 
 	private static final Pattern COMMENT = Pattern
 		.compile("/\\* declared(?: key)?: (smallint|integer|bigint)( serial| by default| always|) \\*/");
-
-	private static final String END = "/* end of its type */";
-
-	private static final Pattern AT_END = Pattern.compile(Pattern.quote(END) + " (.+) <= '?(\\d+)");
 
 	private static final Map<String, String> TYPES = Map.of("SMALLINT", "smallint", "INT2", "smallint", "INTEGER",
 			"integer", "INT", "integer", "INT4", "integer", "BIGINT", "bigint", "INT8", "bigint");
@@ -121,19 +117,7 @@ public record DeclaredId(String type, Generation generation) {
 	 * Return whether a clause is an {@link #endCheck}.
 	 */
 	public static boolean isEndCheck(Constraint clause) {
-		return clause.kind() == Constraint.Kind.CHECK && clause.main().text().contains("(" + END);
-	}
-
-	/**
-	 * Explain the violation of an {@link #endCheck}.
-	 * @param message that of the engine
-	 * @return {@code null} if it is about another check
-	 */
-	public static @Nullable String explainEnd(String message) {
-		Matcher check = AT_END.matcher(message);
-		return !check.find() ? null
-				: "The generated key " + check.group(1) + " has reached the end of its type, which is " + check.group(2)
-						+ ". Widen it: ALTER TABLE … ALTER COLUMN " + check.group(1) + " TYPE bigint";
+		return clause.kind() == Constraint.Kind.CHECK && EndOfType.isCheck(clause.main().text());
 	}
 
 	/**
@@ -168,14 +152,9 @@ public record DeclaredId(String type, Generation generation) {
 	/**
 	 * Return the clause that stops the engine's counter at the end of the type, whose
 	 * values the driver does not see. It is empty for 64 bits.
-	 * <p>
-	 * It must be the first clause and have no name, because SQLite reports a check under
-	 * the last name before it. The limit is in quotes, because a key that a check
-	 * compares with a number gets no gap of IDs after a change of leader.
 	 */
 	public String endCheck(String column) {
-		return (largest() == Long.MAX_VALUE) ? ""
-				: "CHECK (" + END + " " + Quoting.identifier(column) + " <= '" + largest() + "')";
+		return (largest() == Long.MAX_VALUE) ? "" : EndOfType.check(column, largest());
 	}
 
 	/**
