@@ -591,7 +591,8 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 					: Collections.nCopies(names.size(), null);
 			found = new ArrayList<>(found);
 			for (int i = 0; i < found.size(); i++) {
-				found.set(i, TypedValues.declaration(type(i + 1), found.get(i), names.get(i)));
+				CatalogColumn origin = TypedValues.isWidened(known(i + 1), found.get(i)) ? null : found.get(i);
+				found.set(i, TypedValues.declaration(type(i + 1), origin, names.get(i)));
 			}
 			this.origins = found;
 		}

@@ -155,6 +155,15 @@ final class TypedValues {
 	}
 
 	/**
+	 * Return whether a result column has 64 bits, and the column that the engine names
+	 * has fewer. For a UNION, it names that of one part.
+	 */
+	static boolean isWidened(ResultType known, @Nullable CatalogColumn origin) {
+		return origin != null && origin.type().javaType() == Integer.class
+				&& known.type().kind() == SqlType.Kind.INTEGER && known.type().size() == Long.SIZE;
+	}
+
+	/**
 	 * Return the declaration of a result column.
 	 * @param origin the column of a table that the engine names
 	 */
