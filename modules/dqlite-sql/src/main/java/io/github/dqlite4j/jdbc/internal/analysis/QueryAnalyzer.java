@@ -73,13 +73,7 @@ final class QueryAnalyzer {
 
 	private void insert(Statement.Insert insert, Namespace outer) throws SQLException {
 		RowType row = row(insert.target());
-		Set<String> listed = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-		for (String column : insert.columns()) {
-			if (!listed.add(column)) {
-				this.analysis.refuse(SqlErrors.syntax("The INSERT lists the column " + column + " twice. Remove one",
-						SqlState.DUPLICATE_COLUMN));
-			}
-		}
+		requireOnce(insert.columns(), SqlState.DUPLICATE_COLUMN);
 		Analysis.OfWrite write = write(insert, insert.target(), row, outer);
 		if (insert.query() != null) {
 			this.insertedRows = (insert.query().parts().getLast() instanceof Query.Values) ? insert.query() : null;
@@ -120,7 +114,20 @@ final class QueryAnalyzer {
 		return write;
 	}
 
+	/**
+	 * Refuse a write with two values for a column, of which the engine would drop one.
+	 */
+	private void requireOnce(List<String> columns, String state) throws SQLException {
+		Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		for (String column : columns) {
+			if (!seen.add(column)) {
+				this.analysis.refuse(SqlErrors.syntax("The column " + column + " gets two values. Remove one", state));
+			}
+		}
+	}
+
 	private void assign(List<Statement.Assignment> assignments, RowType target, Namespace names) throws SQLException {
+		requireOnce(assignments.stream().flatMap((each) -> each.columns().stream()).toList(), SqlState.SYNTAX_ERROR);
 		for (Statement.Assignment assignment : assignments) {
 			this.expressions.analyze(assignment.value(), names);
 			this.analysis.types().assignment(assignment, target.table());
