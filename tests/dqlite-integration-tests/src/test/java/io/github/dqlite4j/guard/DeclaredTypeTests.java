@@ -62,7 +62,8 @@ class DeclaredTypeTests {
 			}
 			for (String query : List.of("SELECT a, b FROM t", "SELECT a, b FROM u", "SELECT x, y FROM v",
 					"SELECT a, b FROM c", "SELECT a AS x, b AS y FROM (SELECT * FROM t)",
-					"SELECT CAST(a AS BOOLEAN), CAST(b AS DATE) FROM t WHERE 0", "SELECT max(a), min(b) FROM t")) {
+					"/* verbatim */ SELECT CAST(a AS BOOLEAN), CAST(b AS DATE) FROM t WHERE 0",
+					"SELECT max(a), min(b) FROM t")) {
 				readAll(connection, query, value);
 			}
 		});

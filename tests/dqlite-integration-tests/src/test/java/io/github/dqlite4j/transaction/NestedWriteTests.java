@@ -359,7 +359,7 @@ class NestedWriteTests extends NestedConnections {
 	@Test
 	void cascadesTemporaryTablesAndFullTextAreRepeated() throws SQLException {
 		execute(this.inner,
-				"CREATE TABLE part (t REFERENCES t ON DELETE CASCADE ON UPDATE CASCADE, n, twice AS (2 * n), "
+				"CREATE TABLE part (t REFERENCES t ON DELETE CASCADE ON UPDATE CASCADE, n INT, twice AS (2 * n), "
 						+ "PRIMARY KEY (t, n)) WITHOUT ROWID",
 				"INSERT INTO part VALUES (1, 1), (2, 1), (2, 2)", "CREATE VIRTUAL TABLE search USING fts5(text)",
 				"CREATE TRIGGER indexed AFTER INSERT ON audit BEGIN INSERT INTO search (rowid, text) VALUES (NEW.id, NEW.text); END");
@@ -402,7 +402,7 @@ class NestedWriteTests extends NestedConnections {
 	@CsvSource(delimiter = '|',
 			textBlock = """
 					INSERT INTO t (a) WITH RECURSIVE n(i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n LIMIT 10000) SELECT i FROM n | more than 10000 rows
-					CREATE TABLE copy AS SELECT 1 FROM t | changes the schema
+					/* verbatim */ CREATE TABLE copy AS SELECT 1 FROM t | changes the schema
 					UPDATE sqlite_sequence SET seq = 5   | a table of the engine
 					""")
 	@Tag("slow")
