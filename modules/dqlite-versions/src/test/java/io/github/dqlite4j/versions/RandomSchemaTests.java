@@ -184,16 +184,19 @@ class RandomSchemaTests {
 			case 6 -> execute(connection, "CREATE TABLE tmp AS SELECT * FROM " + table, "DROP TABLE " + table,
 					"ALTER TABLE tmp RENAME TO " + table);
 			case 7 -> execute(either, "CREATE INDEX i" + ++this.names + " ON " + table + " (" + column + ")");
-			case 8, 9 ->
-				execute(connection, "DELETE FROM " + table + " WHERE " + column + " = " + this.random.nextInt(4));
+			case 8, 9 -> execute(connection, "DELETE FROM " + table + " WHERE " + hasSomeValue(column));
 			case 10, 11, 12 -> execute(either, "UPDATE OR REPLACE " + table + " SET " + column + " = "
-					+ this.random.nextInt(4) + " WHERE " + pick(columns) + " = " + this.random.nextInt(4));
+					+ this.random.nextInt(4) + " WHERE " + hasSomeValue(pick(columns)));
 			default -> {
 				List<String> values = new ArrayList<>();
 				columns.forEach((name) -> values.add(Integer.toString(this.random.nextInt(4))));
 				execute(either, "INSERT OR REPLACE INTO " + table + " VALUES (" + String.join(", ", values) + ")");
 			}
 		}
+	}
+
+	private String hasSomeValue(String column) {
+		return "CAST(" + column + " AS TEXT) = '" + this.random.nextInt(4) + "'";
 	}
 
 	/**
