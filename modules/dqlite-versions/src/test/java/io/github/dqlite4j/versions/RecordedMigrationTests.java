@@ -202,7 +202,7 @@ class RecordedMigrationTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '!', quoteCharacter = '"',
 			textBlock = """
-					UPDATE orders SET state = (SELECT name FROM person WHERE id = orders.person || '') ! HIRE ! SELECT 1 ! SELECT 1
+					UPDATE orders SET state = (SELECT name FROM person WHERE id = (orders.person || '')::int) ! HIRE ! SELECT 1 ! SELECT 1
 					BUYER ! UPDATE person SET name = 'Anna' WHERE id = 1 ! UPDATE orders SET person = 3 WHERE id = 2 ! UPDATE orders SET buyer = 'Ann' WHERE id = 1
 					TRUNCATE orders ! SELL ! UPDATE orders SET qty = 7 ! SELECT 1
 					INSERT INTO person (id, role) VALUES (2, 'boss') ON CONFLICT (id) DO UPDATE SET role = excluded.role ! DEMOTE ! HIRE ! SELECT 1

@@ -410,11 +410,11 @@ class SqlTests {
 	@Test
 	void replacedRowsAreRestored() throws SQLException {
 		run(this.connection, "CREATE TABLE pet (id INTEGER PRIMARY KEY, name TEXT, present INTEGER)",
-				"CREATE UNIQUE INDEX present ON pet (name) WHERE present", "CREATE UNIQUE INDEX name ON person (name)",
-				"CALL dolt_commit('-Am', 'index')", "DROP INDEX name", "INSERT INTO pet VALUES (1, 'Rex', 1)",
-				"INSERT INTO pet VALUES (2, 'Rex', 0)", "CALL dolt_commit('-Am', 'second')",
-				"UPDATE OR REPLACE pet SET present = 1 WHERE id = 2", "CREATE UNIQUE INDEX name ON person (name)",
-				"INSERT OR REPLACE INTO person VALUES (2, 'Ada')");
+				"CREATE UNIQUE INDEX present ON pet (name) WHERE present = 1",
+				"CREATE UNIQUE INDEX name ON person (name)", "CALL dolt_commit('-Am', 'index')", "DROP INDEX name",
+				"INSERT INTO pet VALUES (1, 'Rex', 1)", "INSERT INTO pet VALUES (2, 'Rex', 0)",
+				"CALL dolt_commit('-Am', 'second')", "UPDATE OR REPLACE pet SET present = 1 WHERE id = 2",
+				"CREATE UNIQUE INDEX name ON person (name)", "INSERT OR REPLACE INTO person VALUES (2, 'Ada')");
 		assertThat(query(this.connection, "SELECT id FROM person UNION ALL SELECT id FROM pet")).containsExactly("2",
 				"2");
 		run(this.connection, "CALL dolt_reset('--hard')");
@@ -495,7 +495,7 @@ class SqlTests {
 	void emptiedDatabaseIsInitializedAgain() throws SQLException {
 		for (String type : List.of("view", "table")) {
 			for (String name : query(this.connection, "SELECT name FROM sqlite_schema WHERE type = '" + type + "'")) {
-				run(this.connection, "DROP " + type + " \"" + name + "\"");
+				run(this.connection, "DROP " + type + " IF EXISTS \"" + name + "\" CASCADE");
 			}
 		}
 		createTable();

@@ -195,7 +195,7 @@ class CheckCommandTests {
 				create table ${flyway:defaultSchema}.a (id int, m mood, b int references b);
 				-- a comment
 				update a x set x.id = 1 where x.id in (select id from a fetch first 1 rows only);
-				create view v as select cast(id as date) from a;
+				create view v as select cast(id::text as date) from a;
 				truncate table a;
 				""".replace('\n', '\r'));
 		script("U1__a.sql", "drop table a");

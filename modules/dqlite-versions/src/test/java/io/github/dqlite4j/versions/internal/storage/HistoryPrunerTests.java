@@ -26,7 +26,7 @@ class HistoryPrunerTests {
 	private static final String COMMIT = "CALL dolt_commit('-Am', 'changed', '--allow-empty')";
 
 	private static final String BLAME = """
-			SELECT id, "commit" FROM dolt_blame_item UNION ALL SELECT x || y, "commit" FROM dolt_blame_pair ORDER BY 1""";
+			SELECT id::text, "commit" FROM dolt_blame_item UNION ALL SELECT x || y, "commit" FROM dolt_blame_pair ORDER BY 1""";
 
 	@RegisterExtension
 	static final TestNode node = new TestNode();
