@@ -171,10 +171,12 @@ class AnswerTests {
 				check(connection, "create index on t (" + key + ")");
 			}
 			check(connection, "create view v as select id, due from t");
-			for (String query : List.of("t order by id desc", "t order by due", "t order by due desc, id desc",
-					"t order by due, id", "t where shop = 1 order by due desc",
-					"t where due > ?[date 2024-01-01] order by due, id", "v order by due, id",
-					"t left join t o on o.id = t.shop order by t.due, t.id")) {
+			// the key is the rowid, so the table has its order
+			assertThat(run(connection, "explain query plan select * from t order by id desc limit 3"))
+				.endsWith("SCAN t");
+			for (String query : List.of("t order by due", "t order by due desc, id desc", "t order by due, id",
+					"t where shop = 1 order by due desc", "t where due > ?[date 2024-01-01] order by due, id",
+					"v order by due, id", "t left join t o on o.id = t.shop order by t.due, t.id")) {
 				assertThat(run(connection, "explain query plan select * from " + query + " limit 3")).as(query)
 					.contains("INDEX")
 					.doesNotContain("TEMP B-TREE");

@@ -138,8 +138,8 @@ class ArrayTests {
 					"/* verbatim */ alter table t add old text array", "insert into t (old) values ('a,b')");
 			assertRefused(connection, "insert into t (a) values (?) returning a", "is longer than 2");
 			assertRefused(connection, "insert into t (old) values (?) returning a", "can't be stored in t.old");
-			assertRefused(connection, "select 1 from t where old in (?)", "Comparing an array");
-			assertRefused(connection, "select length(?)", "The function length with an array");
+			assertRefused(connection, "select 1 from t where old in (?)", "t.old (text) and array");
+			assertRefused(connection, "select length(?)", "The function length with array");
 			assertRefused(connection, "select ?", "An array of unknown type");
 			assertThatExceptionOfType(SQLException.class)
 				.isThrownBy(() -> connection.createArrayOf("int4", new Integer[][] { { 1 } }))

@@ -66,7 +66,7 @@ class DoubtTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"',
 			textBlock = """
-					create view v as select a::text from t // /* verbatim */ alter table t rename to u // select * from v | has renamed one of its tables
+					create view outdated as select a::text from t // /* verbatim */ alter table t rename to u // select * from outdated | has renamed one of its tables
 					update t set gone = false                                                                  | gone IN (0, 'f')
 					create schema shop; set search_path = shop; delete from t                                  | public.t SET SCHEMA shop
 					""")

@@ -119,7 +119,7 @@ class JoinKeyTests {
 			select a.id, b.id from a full join b on {a.wide = b.price}
 			select a.id, b.id from a full join b on {a.doc = b.doc}
 			select a.id, b.id from a full join b on {a.made is not distinct from b.made}
-			select a.id, b.id from a full join b on {a.name = b.price}
+			select a.id, b.id from a full join b on {a.name = b.price::text}
 			select a.id, b.id from a full join b on {a.made = b.made} where a.id = 1
 			select a.id, count(b.*) from a full join b on {a.made = b.made} group by a.id
 			select a.rowid, b.rowid from a full join b on {a.made = b.made}
@@ -129,8 +129,8 @@ class JoinKeyTests {
 			select a.id, b.id, c.id from a join b on {a.made = b.made} right join a c on c.id = b.id + 1 where b.paid is null
 			select a.id, b.id from a join b on {a.made = b.made} or a.id = 5
 			select a.id, b.id from a left join b on {lower(b.name) = a.nick}
-			select a.id, b.id from a left join b on {lower(b.name) = a.id}
-			select a.id, b.id from a left join b on {coalesce(b.name, 1) = a.code}
+			select a.id, b.id from a left join b on {lower(b.name) = a.id::text}
+			select a.id, b.id from a left join b on {coalesce(b.name, '1') = a.code}
 			select a.id, b.id from a left join b on {b.doc ->> 'a' = a.code}
 			select a.id, b.id from a left join b on {b.doc ->> 'b' = a.doc ->> 'b'}
 			select b.id from (select kind, made as m from a) p natural join b where {p.m = b.seen} and b.paid

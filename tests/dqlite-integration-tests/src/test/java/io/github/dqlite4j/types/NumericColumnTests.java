@@ -150,8 +150,9 @@ class NumericColumnTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "UPDATE t SET c = ?", "UPDATE t SET a = 6 WHERE b <> ?", "SELECT a FROM t WHERE a = ?",
-			"INSERT INTO t (a) VALUES ((SELECT count(*) FROM t WHERE b = ?))", "DELETE FROM t WHERE a = ?" })
+	@ValueSource(strings = { "UPDATE t SET c = ?", "UPDATE t SET a = 6 WHERE b::numeric <> ?",
+			"SELECT a FROM t WHERE a = ?", "INSERT INTO t (a) VALUES ((SELECT count(*) FROM t WHERE b::numeric = ?))",
+			"DELETE FROM t WHERE a = ?" })
 	void acceptsTheNumberForOtherColumnsAndConditions(String sql) throws SQLException {
 		try (PreparedStatement statement = this.connection.prepareStatement(sql)) {
 			statement.setBigDecimal(1, LONG);

@@ -189,7 +189,7 @@ class SpellingTests {
 		try (Connection connection = connect("names"); Statement statement = connection.createStatement()) {
 			statement.execute("create table t (n integer, at time); insert into t values (1, '24:00:00')");
 			ResultSet row = statement
-				.executeQuery("select at, n::text, now(), extract(hour from at), count(*)::int from t");
+				.executeQuery("select at, n::text, now(), extract(hour from at), count(*)::int from t group by at, n");
 			assertThat(row.next()).isTrue();
 			assertThat(row.getObject("at", LocalTime.class)).isEqualTo(LocalTime.MAX);
 			assertThat(List.of(row.findColumn("n"), row.findColumn("now"), row.findColumn("extract"),

@@ -63,9 +63,9 @@ class VerbatimDecimalTests {
 			"select id, rank() over (order by amount) from t order by id",
 			"select count(*) from t group by id % 2 having max(amount) > 99",
 			"select a.id, b.id from t a join t b on a.amount < b.amount order by 1, 2",
-			"delete from t where amount < 10; select id from t",
+			"delete from t where amount < 10; select id from t order by id",
 			"update t set amount = amount * 2 where amount >= 20 returning id, amount > 100; select sum(amount) from t",
-			"insert into t values (3, 5) on conflict do update set id = 7 where excluded.amount < amount; select id from t",
+			"insert into t values (3, 5) on conflict do update set id = 7 where excluded.amount < amount; select id from t order by id",
 			"select max(min(max(min(amount, 99), 0), 50), 10) from t order by id",
 			"create view w as select id, max(min(amount, 99), 10), max((select max(amount) from t), 1) from t; select * from w order by id",
 			"select id from t where (amount, id) > (select amount, id from t where id = 3)",
@@ -248,7 +248,7 @@ class VerbatimDecimalTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '!', textBlock = """
-			select amount * 2, coalesce(amount, 0), sum(amount) from t ! false
+			select amount * 2, coalesce(amount, 0), sum(amount) over () from t ! false
 			select distinct * from t ! false
 			select * from t union select * from t ! false
 			select amount from t union select 20 ! true

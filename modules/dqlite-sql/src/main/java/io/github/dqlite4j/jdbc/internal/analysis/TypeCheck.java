@@ -79,8 +79,7 @@ public final class TypeCheck {
 		switch (node) {
 			case Expression.Parameter parameter when this.analysis.of(node).type().kind() == Kind.TEXT ->
 				this.strings.put(this.analysis.of(node).operand(), parameter.number());
-			case Expression.Binary binary when binary.operator().startsWith("IS") && isTruth(binary.right())
-					&& this.analysis.of(binary.left()).type().kind() != Kind.INTEGER ->
+			case Expression.Binary binary when binary.operator().startsWith("IS") && isTruth(binary.right()) ->
 				condition(binary.left());
 			case Expression.Binary binary when binary.isComparison() ->
 				comparison(binary.operator(), Expression.operands(node), null);

@@ -106,7 +106,8 @@ public final class Casts {
 	public static Value exactCast(Context context, Value given, String declared) throws SQLException {
 		SqlType type = SqlType.declared(declared);
 		warnOfWrittenType(declared);
-		Value value = ClockSql.precise(context, (type.kind() == Kind.INSTANT) ? given : textOf(context, given));
+		Value value = ClockSql.precise(context,
+				(type.kind() == Kind.INSTANT) ? given : checkedInTable(context, textOf(context, given), type));
 		if (isOfOtherDatabase(declared, type)) {
 			return unchanged(context, value, declared);
 		}
@@ -135,6 +136,25 @@ public final class Casts {
 			return cast(context, value, declared.matches("(?i)char(acter)?") ? SqlType.declared("char(1)") : type,
 					(operand) -> "CAST(" + operand + " AS " + name + ")");
 		});
+	}
+
+	/**
+	 * Return a text that a CHECK or generated column casts to a number, so that any
+	 * SQLite refuses it unless it is one. A text equals its cast only if all of it is
+	 * numeric.
+	 */
+	private static Value checkedInTable(Context context, Value value, SqlType type) {
+		if (!context.target().isInTable() || !context.failsClosed() || !value.is(Kind.TEXT) || value.known() != null
+				|| !type.kind().isNumber()) {
+			return value;
+		}
+		boolean whole = type.kind() == Kind.INTEGER;
+		String failure = context.backend()
+			.failure(SqlState.INVALID_TEXT_REPRESENTATION, "A text in a CHECK or generated column is not "
+					+ (whole ? "an integer" : "a number") + ". Correct it");
+		String text = "(" + value.sql() + ")";
+		return value.derived("iif(CAST(" + text + " AS NUMERIC) <> " + text
+				+ (whole ? " OR " + text + " GLOB '*[.eE]*'" : "") + ", " + failure + ", " + text + ")");
 	}
 
 	/**
