@@ -51,21 +51,17 @@ public final class ConstraintActions {
 						: exists(alteration, Objects.requireNonNullElse(written.name(), "")))) {
 			return;
 		}
+		if (written.isKey()) {
+			// one that becomes an index is not among the translated constraints
+			requireFreeName(alteration, new Clause(written));
+		}
 		boolean checksRows = !written.has(Constraint.Option.Kind.NOT_VALID);
 		for (Constraint constraint : alteration.translate(action.item(), null).constraints()) {
 			Clause clause = Clause.spaced(constraint);
 			for (String column : clause.columns()) {
 				alteration.draft().column(column);
 			}
-			if (!clause.name().isEmpty() && isTaken(alteration, clause.name())) {
-				throw SqlErrors.syntax(
-						"The constraint " + clause.name() + " of " + alteration.name() + " already exists",
-						SqlState.DUPLICATE_OBJECT);
-			}
-			if (clause.isKey() && IndexActions.find(alteration, clause.name()) != null) {
-				throw SqlErrors.syntax("The table " + alteration.name() + " already has an index " + clause.name()
-						+ ". Choose another name, or write USING INDEX", SqlState.DUPLICATE_TABLE);
-			}
+			requireFreeName(alteration, clause);
 			switch (clause.kind()) {
 				case PRIMARY_KEY -> addPrimaryKey(alteration, clause);
 				case UNIQUE -> addUnique(alteration, clause);
@@ -90,6 +86,17 @@ public final class ConstraintActions {
 		}
 		else {
 			alteration.needsNewDefinition();
+		}
+	}
+
+	private static void requireFreeName(TableAlteration alteration, Clause clause) throws SQLException {
+		if (!clause.name().isEmpty() && isTaken(alteration, clause.name())) {
+			throw SqlErrors.syntax("The constraint " + clause.name() + " of " + alteration.name() + " already exists",
+					SqlState.DUPLICATE_OBJECT);
+		}
+		if (clause.isKey() && IndexActions.find(alteration, clause.name()) != null) {
+			throw SqlErrors.syntax("The table " + alteration.name() + " already has an index " + clause.name()
+					+ ". Choose another name, or write USING INDEX", SqlState.DUPLICATE_TABLE);
 		}
 	}
 
