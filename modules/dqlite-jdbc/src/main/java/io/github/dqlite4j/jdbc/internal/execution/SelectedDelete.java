@@ -7,7 +7,6 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.internal.transaction.RowLocks;
-import io.github.dqlite4j.jdbc.internal.translation.writes.DeleteSteps;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;

@@ -86,7 +86,7 @@ class SchemaRulesTests {
 			"create table t (a int, -- first\n b real default -1.5 /* second */, c blob default x'00', [b c] [int])",
 
 			"create table t (a int, b int generated always as (a + 1) stored, check (a > 0) unique(a, b)) strict",
-			"create table t (id bigserial primary key, at timestamp default current_timestamp)",
+			"create table t (id integer primary key autoincrement, at timestamp default current_timestamp)",
 			"create virtual table t using fts5(a, b)", "create table t as select 1",
 			"create temp table v as select (1)", "create trigger x after insert on t begin select 1; end",
 			"drop trigger x" })

@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,13 +71,14 @@ class TranslatorTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "nullif(#, 1)", "greatest(#, qty)", "lpad(#, qty)", "right(#, qty)" })
-	void nestedCallsGrowLikeTheirStatement(String call) throws SQLException {
-		assertThat(translatedLength(call, 100)).isLessThan(3 * translatedLength(call, 50));
+	@CsvSource(delimiter = ';', value = { "nullif(#, 1); price * 2", "greatest(#, qty); price * 2",
+			"lpad(#, qty); (price * 2)::text", "right(#, qty); (price * 2)::text" })
+	void nestedCallsGrowLikeTheirStatement(String call, String innermost) throws SQLException {
+		assertThat(translatedLength(call, innermost, 100)).isLessThan(3 * translatedLength(call, innermost, 50));
 	}
 
-	private static int translatedLength(String call, int depth) throws SQLException {
-		String sql = "price * 2";
+	private static int translatedLength(String call, String innermost, int depth) throws SQLException {
+		String sql = innermost;
 		for (int i = 0; i < depth; i++) {
 			sql = call.replace("#", sql);
 		}
