@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
@@ -51,6 +52,8 @@ final class Retranslation {
 	private static final List<String> ROUNDS = List.of("round((", "round(round(");
 
 	private static final List<String> CUTS_TIME = List.of("date(", ", 1, 10)");
+
+	private static final Pattern MESSAGE = Pattern.compile("'(!\\w{5}) (?:[^']++|'')*+'");
 
 	private final TableAlteration alteration;
 
@@ -166,12 +169,19 @@ final class Retranslation {
 
 	private static boolean yields(Rule rule, String guess, String stored) throws SQLException {
 		try {
-			return Table.signature(StoredCalculations.plainTimes(rule.translate(guess)))
-				.equals(Table.signature(StoredCalculations.plainTimes(stored)));
+			return comparable(rule.translate(guess)).equals(comparable(stored));
 		}
 		catch (SQLSyntaxErrorException | SQLDataException | SQLFeatureNotSupportedException ex) {
 			return false;
 		}
+	}
+
+	/**
+	 * The message of a stored failure still has the old name of a renamed table or
+	 * column.
+	 */
+	private static String comparable(String sql) {
+		return Table.signature(MESSAGE.matcher(StoredCalculations.plainTimes(sql)).replaceAll("'$1'"));
 	}
 
 	/**
