@@ -242,7 +242,7 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 
 	@Override
 	public void setBoolean(int parameter, boolean value) throws SQLException {
-		set(parameter, value ? 1L : 0L);
+		set(parameter, TypedText.of(value));
 	}
 
 	@Override

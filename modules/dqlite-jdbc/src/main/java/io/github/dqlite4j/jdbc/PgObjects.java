@@ -41,7 +41,8 @@ final class PgObjects {
 				"a PGobject of the type " + typeName, true);
 		return switch (kind) {
 			case JSON -> new TypedText(kind, text, null);
-			case BOOLEAN, INTEGER, DOUBLE, UUID -> values.apply(text);
+			case BOOLEAN -> TypedText.of(Long.valueOf(1).equals(values.apply(text)));
+			case INTEGER, DOUBLE, UUID -> values.apply(text);
 			case DECIMAL, DATE, TIME, TIMESTAMP, INSTANT ->
 				new TypedText(kind, String.valueOf(values.apply(text)), null);
 			case BYTEA -> StoredValues.bytes(text, kind);

@@ -4,6 +4,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
@@ -58,8 +60,10 @@ final class SetConfig {
 		if (argument instanceof Expression.Parameter parameter) {
 			int index = parameter.number() - 1;
 			Object value = (index >= 0 && index < call.arguments().length) ? call.arguments()[index] : null;
-			return (value instanceof String || value instanceof Long || value instanceof Boolean) ? value.toString()
-					: null;
+			if (value instanceof TypedText truth && truth.kind() == Kind.BOOLEAN) {
+				return truth.text();
+			}
+			return (value instanceof String || value instanceof Long) ? value.toString() : null;
 		}
 		if (argument instanceof Expression.Cast cast) {
 			return constant(cast.operand(), call);

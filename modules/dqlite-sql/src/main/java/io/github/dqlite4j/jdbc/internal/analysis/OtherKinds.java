@@ -15,9 +15,9 @@ import io.github.dqlite4j.jdbc.internal.values.Decimals;
  * {@link TypeCheck} refuses nothing with a single meaning. The 1 in {@code active = 1} is
  * true.
  * <p>
- * Most come from what the driver no longer knows of a parameter: {@code setBoolean} binds
- * an integer, and a {@code UUID} becomes a text. They last while the value is only passed
- * on, as in {@code coalesce(?, ?)} or {@code FROM (VALUES (?, ?))}.
+ * Most belong to parameters: a boolean and an integer stand for each other, and a
+ * {@code UUID} becomes a text. They last while the value is only passed on, as in
+ * {@code coalesce(?, ?)} or {@code FROM (VALUES (?, ?))}.
  */
 final class OtherKinds {
 
@@ -40,6 +40,7 @@ final class OtherKinds {
 		}
 		return switch (value.kind()) {
 			case INTEGER -> Set.of(Kind.BOOLEAN);
+			case BOOLEAN -> Set.of(Kind.INTEGER);
 			case TEXT -> Set.of(Kind.TEXT, Kind.UUID);
 			// PostgreSQL's driver sends the classes of java.sql without a type
 			case DATE, TIME, TIMESTAMP, INSTANT, MOMENT -> Set.of(Kind.TEXT);

@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +75,8 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 		if (TypedText.kindOf(value) == Kind.ARRAY) {
 			throw ArrayType.notAnArray(this.name);
 		}
-		Object plain = TypedText.plain(value);
+		Object plain = (value instanceof TypedText truth && truth.kind() == Kind.BOOLEAN && spellsBooleans())
+				? truth.text() : TypedText.plain(value);
 		boolean hasZone = value instanceof TypedText typed && typed.instant() != null;
 		if ((this.checks || hasZone) && this.type.kind() == Kind.TIMESTAMP && TypedText.kindOf(value) == Kind.INSTANT
 				&& !TimeValue.isUtc(ZoneId.systemDefault())) {
@@ -100,6 +102,14 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 	 */
 	public static boolean isBeyond9999(Object value) {
 		return value instanceof String text && text.startsWith("+") && FAR_YEAR.matcher(text).lookingAt();
+	}
+
+	/**
+	 * Return whether a boolean is stored as its word. Hibernate's own SQL compares an
+	 * attribute with 1 and 0, whatever its column.
+	 */
+	private boolean spellsBooleans() {
+		return (this.type.kind() == Kind.TEXT || this.type.kind() == Kind.JSON) && !GeneratedSql.isRunning();
 	}
 
 	private @Nullable String refusal() {

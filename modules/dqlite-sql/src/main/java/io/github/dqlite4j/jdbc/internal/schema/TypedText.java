@@ -16,7 +16,8 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 
 /**
  * The value of a parameter that the engine gets as text, although it is none. A
- * {@code float} is also kept like this, to tell it from the double that the engine gets.
+ * {@code float} and a boolean are also kept like this, to tell them from the double and
+ * the integer that the engine gets.
  *
  * @param kind what it is
  * @param text the text for the engine
@@ -25,6 +26,17 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
  */
 public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 
+	private static final TypedText TRUE = new TypedText(Kind.BOOLEAN, "true", null);
+
+	private static final TypedText FALSE = new TypedText(Kind.BOOLEAN, "false", null);
+
+	/**
+	 * Return a boolean.
+	 */
+	public static TypedText of(boolean value) {
+		return value ? TRUE : FALSE;
+	}
+
 	/**
 	 * Add the type to a converted value.
 	 * @param given the value of the application
@@ -32,6 +44,9 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 	 * @return a typed text, or the converted value if that says all
 	 */
 	public static @Nullable Object of(@Nullable Object given, @Nullable Object converted) {
+		if (given instanceof Boolean truth) {
+			return of(truth);
+		}
 		if (given instanceof Float && converted instanceof Double) {
 			return new TypedText(Kind.DOUBLE, converted.toString(), null);
 		}
@@ -76,7 +91,12 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 		if ((type == Types.DECIMAL || type == Types.NUMERIC) && converted instanceof String text) {
 			return decimal(text);
 		}
-		return (CatalogType.of(type).isCharacter() || type == Types.DOUBLE) ? converted : of(given, converted);
+		if ((type == Types.BOOLEAN || type == Types.BIT) && converted instanceof Long number) {
+			return of(number != 0);
+		}
+		boolean becameOther = given instanceof Boolean && type != Types.OTHER && type != Types.JAVA_OBJECT;
+		return (becameOther || CatalogType.of(type).isCharacter() || type == Types.DOUBLE) ? converted
+				: of(given, converted);
 	}
 
 	/**
@@ -96,7 +116,7 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 	}
 
 	private static int rank(@Nullable Object value) {
-		if (value instanceof TypedText typed) {
+		if (value instanceof TypedText typed && typed.kind != Kind.BOOLEAN) {
 			return (typed.kind == Kind.DOUBLE) ? 2 : 3 + typed.kind.ordinal();
 		}
 		return (value == null) ? 0 : (value instanceof Double) ? 2 : 1;
@@ -121,7 +141,11 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 	 */
 	public static Object plain(Object value) {
 		if (value instanceof TypedText typed) {
-			return (typed.kind == Kind.DOUBLE) ? Double.valueOf(typed.text) : typed.text;
+			return switch (typed.kind) {
+				case DOUBLE -> Double.valueOf(typed.text);
+				case BOOLEAN -> Long.valueOf(typed.equals(TRUE) ? 1 : 0);
+				default -> typed.text;
+			};
 		}
 		return value;
 	}

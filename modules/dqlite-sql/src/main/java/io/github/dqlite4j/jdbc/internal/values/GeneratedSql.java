@@ -16,7 +16,7 @@ public final class GeneratedSql {
 	}
 
 	/**
-	 * Set what answers {@link #isRunning()}. It is only asked before a refusal.
+	 * Set what answers {@link #isRunning()}. It is slow, so no usual statement asks it.
 	 */
 	public static void recognizeWith(BooleanSupplier test) {
 		recognizer = test;

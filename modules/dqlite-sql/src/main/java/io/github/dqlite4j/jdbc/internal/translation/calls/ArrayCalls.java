@@ -215,7 +215,8 @@ public final class ArrayCalls {
 		}
 		boolean fits = value.kind() == item.kind() || value.is(Kind.NULL) || value.isNumber() && item.isNumber()
 				|| value.kind().isTemporal() && item.kind().isTemporal()
-				|| value.known() != null && value.is(Kind.INTEGER) && item.is(Kind.BOOLEAN);
+				|| value.known() != null && (value.is(Kind.INTEGER) && item.is(Kind.BOOLEAN)
+						|| value.is(Kind.BOOLEAN) && item.is(Kind.INTEGER));
 		if (!fits) {
 			throw Unsupported.of("ANY or ALL with elements of another type than the value", "Cast the value");
 		}

@@ -76,7 +76,7 @@ final class KeyConditions {
 		IndexKey key = Comparisons.indexKey(this.context, rows);
 		if (operator.equals("IS")) {
 			// IS TRUE is no comparison
-			String equal = value.is(Kind.BOOLEAN) ? null : of(rows, "=", value);
+			String equal = (value.is(Kind.BOOLEAN) && value.known() == null) ? null : of(rows, "=", value);
 			return (equal == null) ? null : equal + " OR " + ((key != null) ? key.sql() : rows.sql()) + " IS iif(("
 					+ value.sql() + ") IS NULL, NULL, x'')";
 		}
