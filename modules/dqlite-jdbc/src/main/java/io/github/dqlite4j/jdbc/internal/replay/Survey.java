@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
+import io.github.dqlite4j.jdbc.internal.syntax.WriteTarget;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
-import io.github.dqlite4j.jdbc.sql.WriteTarget;
 
 /**
  * Finds out whether a transaction can step aside, and which tables it has changed. It

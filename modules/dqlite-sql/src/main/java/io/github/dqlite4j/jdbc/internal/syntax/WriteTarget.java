@@ -1,7 +1,10 @@
-package io.github.dqlite4j.jdbc.sql;
+package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
 import org.jspecify.annotations.Nullable;
 
 /**
