@@ -25,7 +25,7 @@ create table team_member (
 
 create index team_member_employee on team_member (employee_id);
 
-insert into employee (id, name, title, start_date) select id, name, title, start_date from old_employee;
+insert into employee (id, name, title, start_date) select id, name, title, start_date::date from old_employee;
 insert into team (id, name) select id, name from old_team;
 insert into team_member (team_id, employee_id) select team_id, employee_id from old_team_member;
 
