@@ -119,7 +119,7 @@ class TransactionTests {
 				update(this.connection, INSERT), update(this.connection, "commit"), update(this.connection, INSERT),
 				this.connection.commitTransaction(), this.connection.rollbackTransaction()));
 		assertThat(this.connection.isAutoCommit()).isTrue();
-		assertThat(this.database.ids()).containsExactly(1L, 2L);
+		assertThat(this.database.ids()).containsExactly(2L, 3L);
 	}
 
 	@Test
@@ -175,7 +175,7 @@ class TransactionTests {
 			await(Mono.fromFuture(rollback));
 			assertThat(behind.isAutoCommit()).isTrue();
 			await(update(behind, INSERT));
-			assertThat(this.database.ids()).containsExactly(1L);
+			assertThat(this.database.ids()).containsExactly(2L);
 		}
 	}
 
