@@ -236,8 +236,12 @@ final class Alterations {
 		});
 		table.nextId = (this.lastId > 0) ? ++this.lastId : table.nextId;
 		table.rows.put(table.nextId, row);
-		if (this.lastId > 0 || !isValid()) {
+		if (this.lastId > 0) {
 			given.put("id", Integer.toString(table.nextId));
+		}
+		else if (!isValid()) {
+			// an insert that fails may leave a gap, unless its ID is below all others
+			given.put("id", "-1");
 		}
 		table.nextId++;
 		return "insert into " + table.name + (given.isEmpty() ? " default values"
