@@ -105,12 +105,14 @@ class LostLockTests extends ReplayCluster {
 	}
 
 	/**
-	 * The driver asks for the types of a result when the first value needs them.
+	 * The driver asks for the types of a result when the first value needs them, as a
+	 * text does.
 	 */
 	@Test
 	void holderIsToldWhileItReadsTheLockedRow() throws Exception {
+		meanwhile("UPDATE job SET worker = 'earlier' WHERE id = 1");
 		try (Statement statement = new Worker("reader", "").own.createStatement();
-				ResultSet row = statement.executeQuery(CLAIM)) {
+				ResultSet row = statement.executeQuery("SELECT worker FROM job WHERE id = 1 FOR UPDATE")) {
 			changeLeader();
 			assertThat(row.next()).isTrue();
 			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> row.getObject(1))

@@ -382,7 +382,8 @@ class TransactionReplayTests extends ReplayCluster {
 
 	private void updateSmallAfterAnInsertIntoBig(String type) throws Exception {
 		meanwhile("CREATE TABLE big (id BIGSERIAL PRIMARY KEY)", "SELECT setval('big_id_seq', 40000)",
-				"CREATE TABLE small (id " + type + " PRIMARY KEY, name TEXT UNIQUE, n INT)",
+				(type.equals("INTEGER") ? "/* verbatim */ " : "") + "CREATE TABLE small (id " + type
+						+ " PRIMARY KEY, name TEXT UNIQUE, n INT)",
 				"INSERT INTO small (name, n) VALUES ('a', 0)");
 		run("INSERT INTO big DEFAULT VALUES", UPSERT, "SELECT name, n FROM small");
 	}
