@@ -31,6 +31,12 @@ enum Difference {
 	SINGLE_MEANING,
 
 	/**
+	 * In a few places, an operand beside an enum or a JSON document is not checked before
+	 * the statement runs.
+	 */
+	UNCHECKED_OPERANDS,
+
+	/**
 	 * A {@code Double} of more than 15 digits can differ in the last one.
 	 */
 	DOUBLES,
@@ -57,7 +63,8 @@ enum Difference {
 	TEXT_ORDER,
 
 	/**
-	 * Two tables can have indexes of one name, as in MySQL.
+	 * An index can have the name of a constraint, or of another table's index, as in
+	 * MySQL. {@code SET CONSTRAINTS} accepts the name of any unique key.
 	 */
 	INDEX_NAMES,
 

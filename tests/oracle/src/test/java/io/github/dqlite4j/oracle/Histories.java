@@ -97,10 +97,13 @@ final class Histories implements Script {
 	}
 
 	/**
-	 * Return a name for a constraint or index. See {@link Difference#INDEX_NAMES}.
+	 * Return a name. Each table and kind has its own: see {@link Difference#INDEX_NAMES}.
+	 * @param kinds {@code f} for a foreign key, {@code k} for another constraint, or
+	 * {@code i} for an index
 	 */
-	private String constraintName(String table) {
-		return "k" + this.owners.computeIfAbsent(table, (key) -> this.names++) + "_" + this.dice.below(4);
+	private String name(String table, String... kinds) {
+		return this.dice.of(kinds) + this.owners.computeIfAbsent(table, (key) -> this.names++) + "_"
+				+ this.dice.below(2);
 	}
 
 	private String createTable() {
@@ -152,7 +155,7 @@ final class Histories implements Script {
 	private String constraint(String table) {
 		String parent = this.dice.among(existing(TABLES));
 		String number = column(table, "n");
-		return "constraint " + constraintName(table) + " " + switch (this.dice.below(7)) {
+		String definition = switch (this.dice.below(7)) {
 			case 0 -> "unique (" + column(table) + ")" + this.dice.of("", "", " deferrable initially deferred");
 			case 1 -> "unique (id, n1)";
 			case 2 -> "check (" + number + " <> " + value(number) + ")" + this.dice.of("", " not valid");
@@ -162,11 +165,12 @@ final class Histories implements Script {
 			default ->
 				"foreign key (" + number + ") references " + parent + keyOptions() + this.dice.of("", " not valid");
 		};
+		return "constraint " + name(table, definition.startsWith("foreign") ? "f" : "k") + " " + definition;
 	}
 
 	private String index(String table) {
 		return "create " + this.dice.of("unique ", "unique ", "") + "index " + this.dice.of("", "if not exists ")
-				+ constraintName(table) + " on " + table + " (" + column(table) + ")"
+				+ name(table, "i") + " on " + table + " (" + column(table) + ")"
 				+ this.dice.of("", "", " where id > 2");
 	}
 
@@ -176,10 +180,10 @@ final class Histories implements Script {
 		return switch (this.dice.below(9)) {
 			case 0 -> "drop table " + table + cascade;
 			case 1 -> "drop view " + ifExists + this.dice.among(VIEWS) + cascade;
-			case 2 -> "drop index " + ifExists + constraintName(table);
+			case 2 -> "drop index " + ifExists + name(table, "f", "k", "i");
 			case 3 -> "truncate " + table + cascade;
-			case 4 -> "alter table " + table + " validate constraint " + constraintName(table);
-			default -> "alter table " + table + " drop constraint " + ifExists + constraintName(table) + cascade;
+			case 4 -> "alter table " + table + " validate constraint " + name(table, "f", "k", "i");
+			default -> "alter table " + table + " drop constraint " + ifExists + name(table, "f", "k", "i") + cascade;
 		};
 	}
 
@@ -260,7 +264,7 @@ final class Histories implements Script {
 		List<String> statements = new ArrayList<>();
 		for (int i = 2 + this.dice.below(3); i > 0; i--) {
 			statements.add(this.dice.oneIn(3)
-					? "set constraints " + this.dice.of("all", "all", constraintName(this.dice.among(existing(TABLES))))
+					? "set constraints " + this.dice.of("all", "all", name(this.dice.among(existing(TABLES)), "f"))
 							+ this.dice.of(" deferred", " deferred", " immediate")
 					: write(this.dice.among(existing(TABLES))));
 		}

@@ -93,7 +93,14 @@ final class IllTypedStatements implements Script {
 			new Spelling(".*", "\\?\\{Boolean true}|(?<!is |Boolean )\\btrue\\b", "1"),
 			// a label is its text, unless its order counts
 			new Spelling("(?!.*( [<>]=? |between|greatest|max\\(mood)).*", "\\bmood\\b", "mood::text"),
-			new Spelling(".*", "max\\(ref\\)", "max(ref::text)"), new Spelling(".*", "distinct id from", "id from"));
+			new Spelling(".*", "max\\(ref\\)", "max(ref::text)"),
+			new Spelling(".*", "max\\((active|\\(qty > 1\\))\\)", "bool_or($1) as max"),
+			new Spelling(".*", "round\\((ratio), (.*?)\\)", "round($1::numeric, $2)::float8"),
+			new Spelling(".*", "\\?\\{Boolean true}|\\btrue(?= from)", "1::bigint"),
+			new Spelling(".*", "\\?\\{String (\\d+)}", "$1::bigint"),
+			new Spelling(".*", "> \\(1, ([01])\\)", "> (1, '$1')"),
+			new Spelling(".*(name|code) set.*", "default word", "default 'word'"),
+			new Spelling("create index .*", "date '", "'"), new Spelling(".*", "distinct id from", "id from"));
 
 	private static final Pattern CHOICE = Pattern.compile("(?<!\\?)\\{((?:[^{}]|\\?\\{[^}]*})*)}");
 

@@ -40,6 +40,23 @@ class ScriptTests {
 
 	@ParameterizedTest
 	@EnumSource
+	void givesTheRecordedAnswers(Kind kind) throws Exception {
+		for (String script : Files.readString(kind.recording()).split("\n\n")) {
+			try (Database database = new Database(SharedNode.createDatabase());
+					ScriptSession session = new ScriptSession(database, kind.scripts.apply(0).relations())) {
+				for (String line : script.split("\n")) {
+					String[] recorded = line.split("\t");
+					Answer answer = session.answer(Step.parse(recorded[0]));
+					assertThat(answer.isRefusal() ? "refused " + answer.state() : answer.format())
+						.as("%s%n%s", recorded[0], answer.format())
+						.isEqualTo(recorded[1]);
+				}
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
 	@EnabledIfSystemProperty(named = "oracle.cases", matches = "\\d+")
 	void givesPostgreSqlsAnswerOrAnError(Kind kind) throws Exception {
 		Report report = new Report();
@@ -78,7 +95,7 @@ class ScriptTests {
 				Step step = script.next(oracle.columns());
 				Answer actual = ours.answer(step);
 				Answer expected = actual.isRefusal() ? oracle.rehearse(step) : oracle.answer(step);
-				Verdict verdict = Verdict.of(expected, actual);
+				Verdict verdict = Verdict.of(step, expected, actual);
 				if (verdict.outcome() == Outcome.DIFFERENT && expected.isRefusal() && oracle.mayMean(step, actual)) {
 					verdict = new Verdict(Outcome.MEANT, Difference.SINGLE_MEANING.name());
 				}
@@ -90,7 +107,7 @@ class ScriptTests {
 					recording.append('\n');
 				}
 				else {
-					report.addExample(verdict, step.kind(),
+					report.addExample(verdict, (verdict.outcome() == Outcome.DIFFERENT) ? step.describe() : step.kind(),
 							"  -- seed %d%n%s  %s;%n  PostgreSQL: %s%n  here:       %s".formatted(seed,
 									(verdict.outcome() == Outcome.DIFFERENT && kind == Kind.HISTORIES) ? history : "",
 									step.describe(), expected.format(), actual.format()));

@@ -25,6 +25,10 @@ record Verdict(Outcome outcome, String detail) {
 	private static final Pattern CONDITIONAL = Pattern
 		.compile("\\b(case|coalesce|and|or|in|exists|limit|join|where|having|nullif|is|lag|lead|first_value|count)\\b");
 
+	private static final Pattern UNCHECKED = Pattern.compile("(alter table t add check|create index).*mood|"
+			+ "alter table t alter column mood|insert into t \\(id, mood\\) select|.*\\(id, mood\\) >|"
+			+ "create view .* (doc|mood) > '|.*then doc else \\?\\{String");
+
 	private static final Pattern ROUNDING_COLUMN = Pattern.compile("timestamp(?:tz)?\\(([0-5])\\)");
 
 	static Verdict of(Scenario scenario, Case question, Answer expected, Answer actual) {
@@ -46,8 +50,11 @@ record Verdict(Outcome outcome, String detail) {
 	/**
 	 * Judge a step of a {@link Script}, which may be invalid for PostgreSQL.
 	 */
-	static Verdict of(Answer expected, Answer actual) {
+	static Verdict of(Step step, Answer expected, Answer actual) {
 		String state = expected.state();
+		if (expected.isRefusal() && !actual.isRefusal() && UNCHECKED.matcher(step.describe()).lookingAt()) {
+			return meant(Difference.UNCHECKED_OPERANDS);
+		}
 		if (!actual.isRefusal()) {
 			return expected.equals(actual) ? new Verdict(Outcome.SAME, "")
 					: new Verdict(Outcome.DIFFERENT, expected.isRefusal() ? "not refused: " + state : "value");
