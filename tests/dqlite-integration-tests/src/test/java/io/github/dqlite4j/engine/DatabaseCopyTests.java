@@ -110,7 +110,7 @@ class DatabaseCopyTests {
 			former.stop();
 			former.restart();
 			former.awaitReady();
-			assertThat(number(cluster.url(COPY.value()), "SELECT sum(b = 'changed') FROM t")).isEqualTo(100);
+			assertThat(number(cluster.url(COPY.value()), "SELECT count(*) FROM t WHERE b = 'changed'")).isEqualTo(100);
 			assertThat(number(cluster.url(COPY.value()), "SELECT count(*) FROM t")).isEqualTo(20000);
 			assertThat(rows(cluster.url(COPY.value()), "PRAGMA integrity_check")).containsExactly("ok");
 		}

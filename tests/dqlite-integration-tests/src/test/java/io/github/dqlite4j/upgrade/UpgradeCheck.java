@@ -385,8 +385,8 @@ class UpgradeCheck {
 		for (String database : InstanceMain.DATABASES) {
 			try (Connection connection = connect(address, database);
 					Statement statement = connection.createStatement()) {
-				ResultSet entries = statement.executeQuery(
-						"SELECT attempt, sum(content = " + Writer.CONTENT + ") FROM entries GROUP BY attempt");
+				ResultSet entries = statement.executeQuery("SELECT attempt, count(*) FILTER (WHERE content = "
+						+ Writer.CONTENT + ") FROM entries GROUP BY attempt");
 				while (entries.next()) {
 					rows.put(entries.getString(1), entries.getInt(2));
 				}

@@ -209,7 +209,7 @@ public final class SqlRecord implements AutoCloseable {
 		StringBuilder entry = new StringBuilder(escape(text) + "\n" + String.join("", this.sent));
 		if (!DATA.matcher(text).lookingAt()) {
 			List<String> before = this.stored;
-			List<String> after = stored(this.connection);
+			List<String> after = storedUnlessAborted(this.connection);
 			before.stream().filter((row) -> !after.contains(row)).forEach((row) -> entry.append(line("-", row)));
 			after.stream().filter((row) -> !before.contains(row)).forEach((row) -> entry.append(line("+", row)));
 			this.stored = after;
@@ -222,6 +222,21 @@ public final class SqlRecord implements AutoCloseable {
 		if (!this.repeats || !this.firstRun.get(this.position++).contentEquals(entry)) {
 			this.text.append(this.heading).append(entry);
 			this.heading = "";
+		}
+	}
+
+	/**
+	 * A transaction that has failed answers no query until its rollback.
+	 */
+	private List<String> storedUnlessAborted(Connection connection) throws SQLException {
+		try {
+			return stored(connection);
+		}
+		catch (SQLException ex) {
+			if ("25P02".equals(ex.getSQLState())) {
+				return this.stored;
+			}
+			throw ex;
 		}
 	}
 
