@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import io.github.dqlite4j.internal.catalog.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.IdCounters;
@@ -23,6 +22,12 @@ import org.jspecify.annotations.Nullable;
  * each other.
  */
 final class GeneratedIds {
+
+	/**
+	 * Selects the name of each table that has given IDs, and the highest one.
+	 */
+	private static final String GIVEN_IDS = "SELECT name, dqlite_given_id(name) AS id FROM main.sqlite_schema "
+			+ "WHERE type = 'table' AND id IS NOT NULL";
 
 	/**
 	 * How many rows the other branches can add to a table before they reach the range of
@@ -57,7 +62,7 @@ final class GeneratedIds {
 				database.forEach((row) -> {
 					long given = row.getLong(2);
 					last.computeIfPresent(row.getString(1), (name, stored) -> Math.max(stored, given));
-				}, CounterQueries.GIVEN_IDS);
+				}, GIVEN_IDS);
 			}
 		}
 		narrow.forEach(last::remove);

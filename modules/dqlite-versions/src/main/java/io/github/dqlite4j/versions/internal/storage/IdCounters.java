@@ -4,8 +4,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
-import io.github.dqlite4j.internal.catalog.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.definitions.model.SchemaText;
+import io.github.dqlite4j.jdbc.internal.schema.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;

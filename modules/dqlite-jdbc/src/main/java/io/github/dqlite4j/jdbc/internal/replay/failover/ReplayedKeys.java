@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.client.net.EngineException;
-import io.github.dqlite4j.internal.catalog.CounterQueries;
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.replay.Bookkeeping;
 import io.github.dqlite4j.jdbc.internal.replay.Exchanges;
@@ -20,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.replay.NotRepeatableException;
 import io.github.dqlite4j.jdbc.internal.replay.RowsDigest;
 import io.github.dqlite4j.jdbc.internal.replay.Step;
 import io.github.dqlite4j.jdbc.internal.replay.Table;
+import io.github.dqlite4j.jdbc.internal.schema.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;

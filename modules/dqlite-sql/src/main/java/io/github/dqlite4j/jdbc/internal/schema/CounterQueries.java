@@ -1,4 +1,4 @@
-package io.github.dqlite4j.internal.catalog;
+package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.util.List;
 
@@ -16,12 +16,6 @@ public final class CounterQueries {
 	 * Has a row if the node has {@link #givenId}.
 	 */
 	public static final String KNOWS_GIVEN_IDS = "SELECT 1 FROM pragma_function_list WHERE name = 'dqlite_given_id'";
-
-	/**
-	 * Selects the name of each table that has a {@link #givenId}, and that ID.
-	 */
-	public static final String GIVEN_IDS = "SELECT name, dqlite_given_id(name) AS id FROM main.sqlite_schema "
-			+ "WHERE type = 'table' AND id IS NOT NULL";
 
 	private CounterQueries() {
 	}
