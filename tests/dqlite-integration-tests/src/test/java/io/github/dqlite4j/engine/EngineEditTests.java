@@ -97,7 +97,8 @@ class EngineEditTests {
 				Statement statement = connection.createStatement()) {
 			connection.setAutoCommit(false);
 			for (int i = 0; i < 400; i++) {
-				statement.executeUpdate("CREATE TABLE t" + i + " (id INTEGER PRIMARY KEY, a TEXT, b TEXT UNIQUE)");
+				statement.executeUpdate(
+						"/* verbatim */ CREATE TABLE t" + i + " (id INTEGER PRIMARY KEY, a TEXT, b TEXT UNIQUE)");
 			}
 			connection.commit();
 			connection.setAutoCommit(true);
