@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.replay.Recording;
-import io.github.dqlite4j.jdbc.internal.schema.CounterQueries;
+import io.github.dqlite4j.jdbc.internal.text.CounterQueries;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**

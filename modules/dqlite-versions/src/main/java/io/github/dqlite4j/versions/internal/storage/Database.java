@@ -17,7 +17,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.steps.StoredStatements;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.internal.replay.Bookkeeping;
-import io.github.dqlite4j.jdbc.internal.schema.CounterQueries;
+import io.github.dqlite4j.jdbc.internal.text.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.definitions.model.SchemaText;
-import io.github.dqlite4j.jdbc.internal.schema.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.Term;
+import io.github.dqlite4j.jdbc.internal.text.CounterQueries;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -19,7 +19,7 @@ import io.github.dqlite4j.jdbc.internal.replay.NotRepeatableException;
 import io.github.dqlite4j.jdbc.internal.replay.RowsDigest;
 import io.github.dqlite4j.jdbc.internal.replay.Step;
 import io.github.dqlite4j.jdbc.internal.replay.Table;
-import io.github.dqlite4j.jdbc.internal.schema.CounterQueries;
+import io.github.dqlite4j.jdbc.internal.text.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;

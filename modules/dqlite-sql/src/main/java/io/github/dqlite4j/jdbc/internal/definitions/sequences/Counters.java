@@ -5,9 +5,9 @@ import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.schema.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.CounterQueries;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**

@@ -1,8 +1,6 @@
-package io.github.dqlite4j.jdbc.internal.schema;
+package io.github.dqlite4j.jdbc.internal.text;
 
 import java.util.List;
-
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
  * Reads and sets the counter from which a table takes its IDs. SQLite keeps it in
