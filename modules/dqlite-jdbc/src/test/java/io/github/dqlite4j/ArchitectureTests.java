@@ -78,8 +78,9 @@ class ArchitectureTests {
 					"client client.internal client.net jdbc.internal.replay jdbc.internal.replay.failover "
 							+ "jdbc.internal.replay.suspension jdbc.internal.session jdbc.internal.text jdbc.sql jdbc.type "
 							+ "protocol"),
+			Map.entry("jdbc.internal.deletes", "jdbc.internal.syntax jdbc.internal.text jdbc.sql"),
 			Map.entry("jdbc.internal.execution",
-					"client client.internal client.net jdbc.internal.replay jdbc.internal.replay.failover jdbc.internal.session "
+					"client client.internal client.net jdbc.internal.deletes jdbc.internal.replay jdbc.internal.replay.failover jdbc.internal.session "
 							+ "jdbc.internal.transaction jdbc.internal.translation jdbc.sql jdbc.type protocol"),
 			Map.entry("jdbc.internal.identity",
 					"client client.net jdbc.internal.execution jdbc.internal.replay jdbc.internal.schema "

@@ -6,6 +6,7 @@ import java.util.Objects;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.internal.deletes.DeleteSteps;
 import io.github.dqlite4j.jdbc.internal.transaction.RowLocks;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;

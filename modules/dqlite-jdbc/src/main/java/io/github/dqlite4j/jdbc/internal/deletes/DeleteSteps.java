@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.execution;
+package io.github.dqlite4j.jdbc.internal.deletes;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ import io.github.dqlite4j.jdbc.sql.StatementKind;
  * The condition is evaluated once, so it may be random or skip locked rows. Only if there
  * are too many rowids, the later statements repeat it.
  */
-final class DeleteSteps {
+public final class DeleteSteps {
 
 	private final SqlStatement statement;
 
@@ -47,7 +47,7 @@ final class DeleteSteps {
 	/**
 	 * Take a DELETE apart, as it would be sent.
 	 */
-	DeleteSteps(SqlStatement statement) throws SQLException {
+	public DeleteSteps(SqlStatement statement) throws SQLException {
 		this.statement = statement;
 		String sql = Placeholders.numbered(statement.sql(), false);
 		SqlTokens tokens = new SqlTokens(sql);
@@ -73,7 +73,7 @@ final class DeleteSteps {
 	 * @param rowLocks whether the node can lock single rows
 	 * @param most the number of rows above which the rowids are NULL
 	 */
-	Step select(boolean rowLocks, int most) {
+	public Step select(boolean rowLocks, int most) {
 		boolean byRows = rowLocks && (this.statement.has(Trait.NAMES_LOCKS) || !this.statement.has(Trait.LOCKS_ROWS));
 		return step(
 				"SELECT count(*), CASE WHEN count(*) <= " + most
@@ -88,7 +88,7 @@ final class DeleteSteps {
 	 * Return the query of what RETURNING asks for.
 	 * @param listed whether the rowids are known
 	 */
-	Step returned(boolean listed) {
+	public Step returned(boolean listed) {
 		return step("SELECT " + this.returning + "\n" + selectedRows(listed), StatementKind.QUERY, Set.of());
 	}
 
@@ -96,7 +96,7 @@ final class DeleteSteps {
 	 * Return the DELETE.
 	 * @param listed whether the rowids are known
 	 */
-	Step delete(boolean listed) {
+	public Step delete(boolean listed) {
 		return step("DELETE " + selectedRows(listed), StatementKind.UPDATE, Set.of());
 	}
 
@@ -123,7 +123,7 @@ final class DeleteSteps {
 	 * @param values for each of its parameters, the index among the values of the DELETE.
 	 * The one behind them means the rowids
 	 */
-	record Step(SqlStatement statement, List<Integer> values) {
+	public record Step(SqlStatement statement, List<Integer> values) {
 	}
 
 }
