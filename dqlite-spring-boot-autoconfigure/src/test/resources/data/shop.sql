@@ -53,7 +53,7 @@ CREATE TABLE measurement (
 	zoned TIMESTAMP,
 	valid BOOLEAN,
 	checked BOOLEAN,
-	exact TEXT,
+	exact NUMERIC,
 	whole BIGINT,
 	tiny INTEGER,
 	small INTEGER,
