@@ -130,7 +130,7 @@ class JdbcClientTests {
 				SELECT 'Task ' || n FROM numbers""").update();
 		String failingAtTheEnd = """
 				SELECT title FROM task
-				WHERE CASE title WHEN 'Task 20000' THEN abs(-9223372036854775807 - 1) ELSE 1 END""";
+				WHERE CASE title WHEN 'Task 20000' THEN abs(-9223372036854775807 - 1) ELSE 1 END = 1""";
 		try (Stream<String> titles = this.jdbc.sql(failingAtTheEnd).query(String.class).stream()) {
 			assertThat(titles.limit(3)).as("rows before the failure").hasSize(3);
 		}

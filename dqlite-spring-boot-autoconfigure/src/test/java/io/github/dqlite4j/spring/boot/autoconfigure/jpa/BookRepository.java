@@ -67,7 +67,7 @@ interface BookRepository extends JpaRepository<Book, Long>, JpaSpecificationExec
 	@Query("select b from Book b order by b.pages")
 	Stream<Book> streamAll();
 
-	@NativeQuery("SELECT * FROM book WHERE CASE WHEN pages = :pages THEN abs(-9223372036854775807 - 1) ELSE 1 END")
+	@NativeQuery("SELECT * FROM book WHERE CASE WHEN pages = :pages THEN abs(-9223372036854775807 - 1) ELSE 1 END = 1")
 	Stream<Book> streamUntilOverflow(int pages);
 
 	@Lock(LockModeType.PESSIMISTIC_WRITE)
