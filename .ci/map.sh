@@ -104,7 +104,7 @@ map_test() {
 		*/dqlite-integration-tests/*/testing/*) affected=all ;;
 		*/upgrade/*) affected+=' upgrade' ;;
 		*/unedited/* | */db/unedited-*) affected=unedited-engine ;;
-		*/LargeTransactionTests.java | */DelayedAcknowledgementTests.java | */ManyWritersTests.java) affected+=' alone' ;;
+		*/LargeTransactionTests.java | */DelayedAcknowledgementTests.java | */ManyWritersTests.java | */FailoverHandshakeTests.java) affected+=' alone' ;;
 		*/OtherLibcCheck.java) affected+=' musl old-glibc' ;;
 		*/Archive*Tests.java) affected+=' s3' ;;
 		modules/dqlite-native/src/test/suite/*) affected=engine-suite ;;

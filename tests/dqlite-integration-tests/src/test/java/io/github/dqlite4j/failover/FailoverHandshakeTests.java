@@ -34,9 +34,11 @@ import org.slf4j.LoggerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Counts the TLS handshakes of a process whose busy connections lose their leader.
+ * Counts the TLS handshakes of a process whose busy connections lose their leader. A node
+ * that answers too slowly causes further ones, so no other test may take the CPU.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "needs a cluster")
+@Tag("alone")
 @Tag("slow")
 class FailoverHandshakeTests {
 
