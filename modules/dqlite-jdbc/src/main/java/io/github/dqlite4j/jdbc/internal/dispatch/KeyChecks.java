@@ -166,28 +166,26 @@ final class KeyChecks {
 		try {
 			return concern(sent, deadline) ? watched(sent, deadline, write, false) : write.run();
 		}
-		catch (Violation ex) {
-			throw ex;
-		}
 		catch (SQLException ex) {
 			ReachedKeys keys = (isRestriction(ex) && this.runner.executor().transaction().isUsable())
 					? keysOf(sent, deadline) : null;
 			if (keys == null || !keys.mayLiftRestriction()) {
-				throw naming.apply(ex);
+				throw named(ex, naming);
 			}
 		}
 		try {
 			return watched(sent, deadline, write, true);
 		}
-		catch (Violation ex) {
-			throw ex;
-		}
 		catch (SQLException ex) {
-			throw naming.apply(ex);
+			throw named(ex, naming);
 		}
 		finally {
 			endNeedlessDeferral(deadline);
 		}
+	}
+
+	private static SQLException named(SQLException failure, UnaryOperator<SQLException> naming) {
+		return (failure instanceof Violation) ? failure : naming.apply(failure);
 	}
 
 	/**
