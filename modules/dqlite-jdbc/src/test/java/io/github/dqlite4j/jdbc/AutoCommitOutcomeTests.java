@@ -48,7 +48,7 @@ class AutoCommitOutcomeTests extends ScriptedTests {
 			FULL              | 53100 SQLNonTransientException                  | 1
 			INTERRUPTED       | OK                                              | 2
 			NOT_RUN           | OK                                              | 2
-			NO_TABLE          | 42000 SQLSyntaxErrorException                   | 1
+			NO_TABLE          | 42P01 SQLSyntaxErrorException                   | 1
 			UNIQUE            | 23505 SQLIntegrityConstraintViolationException  | 1
 			FOREIGN_KEY       | 23503 SQLIntegrityConstraintViolationException  | 1
 			""")
@@ -84,7 +84,7 @@ class AutoCommitOutcomeTests extends ScriptedTests {
 			FULL              | 53100 SQLNonTransientException         | 1
 			INTERRUPTED       | OK                                     | 2
 			NOT_RUN           | OK                                     | 2
-			NO_TABLE          | 42000 SQLSyntaxErrorException          | 1
+			NO_TABLE          | 42P01 SQLSyntaxErrorException          | 1
 			""")
 	void readIsRepeatedAfterATemporaryFailure(Fault fault, String outcome, long executions) throws Exception {
 		ScriptedServer server = server();

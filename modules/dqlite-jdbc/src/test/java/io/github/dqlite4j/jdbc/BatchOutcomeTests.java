@@ -54,7 +54,7 @@ class BatchOutcomeTests extends ScriptedTests {
 			STALE_SNAPSHOT  | 40001
 			FULL            | 53100
 			UNIQUE          | 23505
-			NO_TABLE        | 42000
+			NO_TABLE        | 42P01
 			""")
 	void failedExecutionRollsTheBatchBack(Fault fault, String state) throws Exception {
 		ScriptedServer server = scripted();

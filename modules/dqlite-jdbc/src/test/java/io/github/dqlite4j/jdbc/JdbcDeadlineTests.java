@@ -100,7 +100,7 @@ class JdbcDeadlineTests extends ScriptedTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			LEADERSHIP_LOST | 08006 SQLRecoverableException
 			NOT_LEADER      | 08006 SQLRecoverableException
-			NO_TABLE        | 42000 SQLSyntaxErrorException
+			NO_TABLE        | 42P01 SQLSyntaxErrorException
 			""")
 	void failureDuringAResultIsReported(Fault fault, String outcome) throws Exception {
 		DqliteConnection connection = connect(this.server);

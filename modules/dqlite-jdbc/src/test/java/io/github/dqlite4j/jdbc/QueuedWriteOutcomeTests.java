@@ -32,7 +32,7 @@ class QueuedWriteOutcomeTests extends ScriptedTests {
 			NOT_LEADER        | OK                                              | 2
 			NO_DATABASE       | OK                                              | 2
 			BUSY              | OK                                              | 2
-			NO_TABLE          | 42000 SQLSyntaxErrorException                   | 1
+			NO_TABLE          | 42P01 SQLSyntaxErrorException                   | 1
 			LEADERSHIP_LOST   | 08007 SQLNonTransientConnectionException        | 1
 			DISK_FULL         | 08007 SQLNonTransientConnectionException        | 1
 			CUT               | 08007 SQLNonTransientConnectionException        | 1

@@ -83,7 +83,7 @@ class ReadOnlyTransactionTests extends ScriptedTests {
 		ScriptedServer server = server();
 		DqliteConnection connection = readOnly(connect(server, GO_ON));
 		server.on("SELECT a", Fault.NO_TABLE.answer());
-		assertOutcome("42000 SQLSyntaxErrorException", () -> read(connection, "SELECT a"));
+		assertOutcome("42P01 SQLSyntaxErrorException", () -> read(connection, "SELECT a"));
 		assertThat(read(connection, "SELECT b")).containsExactly(1L);
 		connection.commit();
 		assertThat(read(connection, "SELECT c")).containsExactly(1L);

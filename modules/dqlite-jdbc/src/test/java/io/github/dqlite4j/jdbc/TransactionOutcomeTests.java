@@ -65,7 +65,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 			BUSY              | OK                                             | 1 | 2
 			STALE_SNAPSHOT    | 40001 SQLTransactionRollbackException          | 1 | 1
 			FULL              | 53100 SQLNonTransientException                 | 1 | 1
-			NO_TABLE          | 42000 SQLSyntaxErrorException                  | 1 | 1
+			NO_TABLE          | 42P01 SQLSyntaxErrorException                  | 1 | 1
 			""")
 	void firstWriteIsRepeatedWithItsBegin(Fault fault, String outcome, long begins, long writes) throws Exception {
 		ScriptedServer server = server();

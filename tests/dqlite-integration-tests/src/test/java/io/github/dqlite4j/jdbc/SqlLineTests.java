@@ -220,7 +220,7 @@ class SqlLineTests {
 	void continuesAfterErrors() throws IOException {
 		createTables();
 		assertThat(this.console.type("select * from missing;"))
-			.contains("Error: no such table: missing (1) (state=42000,code=1)");
+			.contains("Error: no such table: missing (1) (state=42P01,code=1)");
 		assertThat(this.console.type("insert into book (author) values (99);"))
 			.contains("Error: FOREIGN KEY constraint failed (787): insert or update on table \"book\" violates "
 					+ "foreign key constraint \"written_by\" (state=23503,code=787)");

@@ -14,6 +14,7 @@ import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,6 +27,7 @@ import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.text.EndOfType;
+import io.github.dqlite4j.jdbc.internal.text.Remedies;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,6 +100,27 @@ public final class SqlExceptions extends SqlErrors {
 			Map.entry("unterminated string", SqlState.INVALID_PARAMETER_VALUE),
 			Map.entry("unknown special query", SqlState.INVALID_PARAMETER_VALUE),
 			Map.entry("malformed MATCH expression", SqlState.INVALID_PARAMETER_VALUE));
+
+	/**
+	 * The SQLStates of mistakes in a statement, for all of which SQLite has one code. An
+	 * unknown function or syntax is not among them, because PostgreSQL may know it.
+	 */
+	private static final Remedies MISTAKES = new Remedies((start) -> Pattern.compile("(?:^|: )(?:" + start + ")"), """
+			no such (table|view): => 42P01
+			no such column|table .+ has no column named => 42703
+			no such (index|trigger): => 42704
+			(table|index|view) .+ already exists|there is already (an index|a table|another table) => 42P07
+			trigger .+ already exists => 42710
+			duplicate column name => 42701
+			ambiguous column name => 42702
+			misuse of (aliased )?aggregate|aggregate functions are not allowed => 42803
+			misuse of (aliased )?window => 42P20
+			wrong number of arguments to function => 42883
+			\\w+ (ORDER|GROUP) BY term out of range|(\\w+ )?ON CONFLICT clause does not match => 42P10
+			\\d+ values for \\d+ columns|table .+ has \\d+ columns but|all VALUES must have the same => 42601
+			cannot (INSERT into|UPDATE) generated column => 428C9
+			SELECTs to the left and right|sub-select returns => 42601
+			""");
 
 	/**
 	 * The functions of translated statements begin their messages with an SQLState.
@@ -194,9 +217,11 @@ public final class SqlExceptions extends SqlErrors {
 				return new SQLDataException(message, error.getValue(), code);
 			}
 		}
-		return new SQLSyntaxErrorException(message.startsWith("near \"CALL\"")
-				? message + ": procedures need the URL option versions=true" : message,
-				SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION, code);
+		return new SQLSyntaxErrorException(
+				message.startsWith("near \"CALL\"") ? message + ": procedures need the URL option versions=true"
+						: message,
+				Objects.requireNonNullElse(MISTAKES.find(message), SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION),
+				code);
 	}
 
 	private static SQLException ofState(String message, String state, int code) {

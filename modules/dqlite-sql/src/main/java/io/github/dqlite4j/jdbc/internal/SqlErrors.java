@@ -34,23 +34,6 @@ public class SqlErrors {
 	}
 
 	/**
-	 * Give an unknown or ambiguous column and a misplaced aggregate or window the
-	 * SQLState that they have in PostgreSQL.
-	 * @param ex an error of the engine
-	 * @return the error to report
-	 */
-	public static SQLSyntaxErrorException precise(SQLSyntaxErrorException ex) {
-		String message = String.valueOf(ex.getMessage());
-		String state = message.contains("no such column") ? SqlState.UNDEFINED_COLUMN
-				: message.contains("ambiguous column name") ? SqlState.AMBIGUOUS_COLUMN
-						: message.contains("misuse of aggregate")
-								|| message.contains("aggregate functions are not allowed") ? SqlState.GROUPING_ERROR
-										: message.contains("misuse of window") ? SqlState.WINDOWING_ERROR : null;
-		return (state != null) ? new SQLSyntaxErrorException(ex.getMessage(), state, ex.getErrorCode(), ex.getCause())
-				: ex;
-	}
-
-	/**
 	 * Return the exception for a value that can't be sent, read or converted.
 	 */
 	public static SQLException data(String message, String state) {

@@ -271,8 +271,7 @@ public final class GeneratedKeys {
 				? names(executor, deadline, COLUMNS.formatted("?, ?"), target.table(), schema)
 				: names(executor, deadline, COLUMNS.formatted("?"), target.table());
 		if (all.isEmpty()) {
-			throw new SQLSyntaxErrorException("no such table: " + target.table(),
-					SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
+			throw new SQLSyntaxErrorException("no such table: " + target.table(), SqlState.UNDEFINED_TABLE);
 		}
 		return all;
 	}

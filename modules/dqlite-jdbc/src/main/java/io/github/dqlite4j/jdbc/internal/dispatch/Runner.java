@@ -2,7 +2,6 @@ package io.github.dqlite4j.jdbc.internal.dispatch;
 
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
-import java.sql.SQLSyntaxErrorException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -264,9 +263,6 @@ public final class Runner {
 					this.errors.wrote();
 				}
 			}
-		}
-		catch (SQLSyntaxErrorException ex) {
-			throw options().verbatim() ? ex : SqlExceptions.precise(ex);
 		}
 		finally {
 			if (results.size() < text.size()) {

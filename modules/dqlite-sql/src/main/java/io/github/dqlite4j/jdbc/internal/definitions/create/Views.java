@@ -99,13 +99,11 @@ public final class Views {
 			catalog.session().query("SELECT * FROM " + Quoting.name(view.name()) + " LIMIT 0");
 		}
 		catch (SQLSyntaxErrorException ex) {
-			String reason = String.valueOf(ex.getMessage());
 			// PostgreSQL may run it, so only the statements that use it are refused
 			boolean unsupported = SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION.equals(ex.getSQLState());
 			if (!unsupported || !catalog.isReadable(view)) {
-				throw new SQLSyntaxErrorException("The view " + view.name() + " can't run: " + reason,
-						reason.startsWith("no such table") ? SqlState.UNDEFINED_TABLE : ex.getSQLState(),
-						ex.getErrorCode(), ex);
+				throw new SQLSyntaxErrorException("The view " + view.name() + " can't run: " + ex.getMessage(),
+						ex.getSQLState(), ex.getErrorCode(), ex);
 			}
 		}
 		List<String> columns = columns(catalog, view);

@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc.internal.definitions.rebuild;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
-import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -247,9 +246,6 @@ public final class Rebuild {
 			else {
 				this.session.executeStored(List.of(insert));
 			}
-		}
-		catch (SQLSyntaxErrorException ex) {
-			throw SqlErrors.precise(ex);
 		}
 		catch (SQLDataException ex) {
 			throw new SQLDataException(

@@ -37,12 +37,7 @@ final class ErrorConditions {
 			data_exception=22000, invalid_parameter_value=22023, object_not_in_prerequisite_state=55000,
 			modifying_sql_data_not_permitted=2F002""");
 
-	/**
-	 * The engine has one code for all of these messages.
-	 */
-	private static final Map<String, String> MESSAGES = pairs("""
-			(table|index|view) .+ already exists=42P07, there is already (an index|a table|another table)=42P07,
-			trigger .+ already exists=42710, duplicate column name=42701, no such view=42P01""");
+	private static final Pattern DUPLICATE = Pattern.compile("42(P07|710|701)");
 
 	private static final Pattern CERTAIN = Pattern.compile("23...|42(710|701|723|703|704|P01|P06|P07|P16)|2BP01");
 
@@ -83,10 +78,8 @@ final class ErrorConditions {
 		}
 		String message = String.valueOf(failure.getMessage());
 		String state = String.valueOf(failure.getSQLState());
-		for (Map.Entry<String, String> known : MESSAGES.entrySet()) {
-			if (Pattern.compile(known.getKey()).matcher(message).lookingAt()) {
-				return known.getValue();
-			}
+		if (failure.getErrorCode() != 0 && DUPLICATE.matcher(state).matches()) {
+			return state;
 		}
 		if (DialectAdvice.isIn(message) || CatalogViews.mayBeAsked(statement.sql())
 				|| state.equals(SqlState.DUPLICATE_TABLE) && !message.contains("already exists")) {
@@ -94,8 +87,7 @@ final class ErrorConditions {
 		}
 		if (message.startsWith("no such table") || message.startsWith("no such column")) {
 			// in a query, the name may be that of a function or a variable
-			return statement.kind().countsRows() ? null
-					: message.startsWith("no such table") ? SqlState.UNDEFINED_TABLE : SqlState.UNDEFINED_COLUMN;
+			return statement.kind().countsRows() ? null : state;
 		}
 		if (state.equals(SqlState.DUPLICATE_OBJECT)
 				&& SqlTokens.all(statement.sql()).stream().anyMatch((token) -> token.is("UNIQUE"))) {
