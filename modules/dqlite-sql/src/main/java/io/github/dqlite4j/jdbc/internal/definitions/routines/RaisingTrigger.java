@@ -110,7 +110,7 @@ final class RaisingTrigger {
 			}
 			if (step instanceof Routine.Perform perform) {
 				// a test that never holds, and for which the engine reads all rows
-				String never = "(SELECT count(*) FROM (SELECT " + withValues(perform.selection().text())
+				String never = "(SELECT count(*) FROM (SELECT " + withValues(perform.selection().text(), null)
 						+ ") AS locked) < 0";
 				this.endings.add(new Ending(with(conditions, test(never)), null, ""));
 			}
@@ -198,7 +198,7 @@ final class RaisingTrigger {
 	 * Return a test that is never NULL. Its cast gives it the rules of PostgreSQL.
 	 */
 	private String holds(Expression condition) throws SQLException {
-		return test(withValues(condition.place().text()));
+		return test(withValues(condition.place().text(), condition));
 	}
 
 	private static String test(String condition) {
@@ -207,11 +207,12 @@ final class RaisingTrigger {
 
 	/**
 	 * Return code of the function with the values that its variables have in this event.
+	 * @param condition its tree, or {@code null} if it only takes a lock
 	 */
-	private String withValues(String sql) throws SQLException {
+	private String withValues(String sql, @Nullable Expression condition) throws SQLException {
 		Splice text = new Splice(new Place(sql, 0, sql.length()));
 		List<SqlToken> tokens = SqlTokens.all(sql);
-
+		int usesOfId = 0;
 		for (int i = 0; i < tokens.size(); i++) {
 			SqlToken token = tokens.get(i);
 			String variable = variable(token.text());
@@ -229,7 +230,17 @@ final class RaisingTrigger {
 					throw refused(sql, "a row is no value: compare its columns");
 				}
 				Place field = new Place(sql, token.start(), tokens.get(i + 2).end());
-				text.put(field, field(token.is("NEW"), tokens.get(i + 2).name(), field.text()));
+				ComingId id = comingId(tokens.get(i + 2).name());
+				if (!this.verb.equals("UPDATE") && !this.verb.equals(token.is("NEW") ? "INSERT" : "DELETE")) {
+					text.put(field, "NULL");
+				}
+				else if (id != null) {
+					if (condition != null && ++usesOfId > id.harmlessUses(condition)) {
+						throw refused(sql, field.text()
+								+ " is not generated yet: only compare it with a column, or use AFTER INSERT");
+					}
+					text.put(field, id.sql(field.text()));
+				}
 			}
 			else if (token.is("SELECT") && !this.trigger.events().before()) {
 				throw refused(sql,
@@ -239,19 +250,10 @@ final class RaisingTrigger {
 		return text.text();
 	}
 
-	/**
-	 * Before an insert, SQLite has -1 in place of the ID that it will generate.
-	 */
-	private String field(boolean ofNew, String column, String written) throws SQLException {
+	private @Nullable ComingId comingId(String column) throws SQLException {
 		boolean counts = new TableDraft(this.table.object()).column(column).isIdentity();
-		if (!this.verb.equals("UPDATE") && !this.verb.equals(ofNew ? "INSERT" : "DELETE")) {
-			return "NULL";
-		}
 		return (counts && this.verb.equals("INSERT") && this.trigger.events().before())
-				? "coalesce(nullif(%s, -1), max(coalesce((SELECT seq::bigint FROM sqlite_sequence WHERE name = %s), 0), (SELECT coalesce(max(counted.%s), 0) FROM %s AS counted)) + 1)"
-					.formatted(written, Quoting.literal(this.table.name()), Quoting.name(column),
-							Quoting.name(this.table.name()))
-				: written;
+				? new ComingId(this.table.name(), column) : null;
 	}
 
 	/**
