@@ -378,7 +378,7 @@ public final class JoinedTables {
 		}
 	}
 
-	private static SQLException ambiguous(Expression.Name name) {
+	static SQLException ambiguous(Expression.Name name) {
 		return SqlErrors.syntax(
 				"The column " + name.name() + " is ambiguous. " + ((name.qualifier() != null)
 						? "Give the columns different aliases" : "Write the name or alias of its table before it"),

@@ -38,6 +38,11 @@ public final class Namespace {
 	 */
 	private @Nullable JoinedTables neighbours;
 
+	/**
+	 * Whether its tables are those of USING, which stand beside the table of the DELETE.
+	 */
+	private boolean isUsing;
+
 	private Namespace(@Nullable Namespace outer) {
 		this.outer = outer;
 	}
@@ -94,6 +99,15 @@ public final class Namespace {
 	 */
 	public JoinedTables tables() {
 		return this.tables;
+	}
+
+	void joinChangedTable() {
+		this.isUsing = true;
+	}
+
+	private boolean hasColumn(Expression.Name name) {
+		return (this.tables.isEmpty() && this.outer != null) ? this.outer.hasColumn(name)
+				: this.tables.find(name) instanceof Binding.Column;
 	}
 
 	void returnAs(String name) {
@@ -163,6 +177,10 @@ public final class Namespace {
 			shadowed |= level.tables.hides(name);
 			lateral |= level.tables.hasLateralQuery(name.qualifier());
 			found = shadowed ? level.tables.findQualified(name) : level.tables.find(name);
+			if (level.isUsing && found instanceof Binding.Column && level.outer != null
+					&& level.outer.hasColumn(name)) {
+				analysis.refuse(JoinedTables.ambiguous(name));
+			}
 			if (found == null || found == Binding.Unresolved.UNCERTAIN && name.qualifier() != null) {
 				Binding labelled = level.tables.findByLabel(name);
 				found = (labelled != null) ? labelled : found;

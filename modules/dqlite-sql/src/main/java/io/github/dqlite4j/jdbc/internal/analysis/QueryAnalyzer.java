@@ -207,6 +207,9 @@ final class QueryAnalyzer {
 	private RowType select(Query.Select select, List<Expression> order, Namespace outer) throws SQLException {
 		Namespace names = outer.inner();
 		this.sources.from(select.from(), names, outer);
+		if (Statement.Change.isUsing(select)) {
+			names.joinChangedTable();
+		}
 		Expression.Call setReturning = SetReturningCalls.inColumns(select);
 		if (setReturning != null) {
 			names.tables().expectJsonEach();

@@ -124,7 +124,7 @@ public sealed interface DialectClause extends Spelling {
 	/**
 	 * USING of a DELETE. The tables are followed by their condition.
 	 */
-	record DeleteUsing(Place place, Place tables, boolean returning) implements DialectClause {
+	record DeleteUsing(Place place, Place tables) implements DialectClause {
 	}
 
 	/**

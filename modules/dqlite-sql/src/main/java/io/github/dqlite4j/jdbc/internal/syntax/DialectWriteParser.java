@@ -33,8 +33,7 @@ final class DialectWriteParser {
 		int tables = this.cursor.start();
 		this.queries.tables();
 		this.queries.condition("WHERE");
-		this.cursor.foreign(new DialectClause.DeleteUsing(this.cursor.since(start), this.cursor.since(tables),
-				this.cursor.is(0, "RETURNING")));
+		this.cursor.foreign(new DialectClause.DeleteUsing(this.cursor.since(start), this.cursor.since(tables)));
 	}
 
 	/**

@@ -59,8 +59,14 @@ public sealed interface Statement permits Query, Statement.Insert, Statement.Cha
 		 */
 		public boolean joins() {
 			return !this.from.sources().isEmpty() || this.where instanceof Expression.Subquery using
-					&& using.query().parts().get(0) instanceof Query.Select select
-					&& USING.equals(select.items().get(0).name());
+					&& using.query().parts().get(0) instanceof Query.Select select && isUsing(select);
+		}
+
+		/**
+		 * Return whether a query has the tables behind the USING of a DELETE.
+		 */
+		public static boolean isUsing(Query.Select select) {
+			return USING.equals(select.items().get(0).name());
 		}
 
 	}

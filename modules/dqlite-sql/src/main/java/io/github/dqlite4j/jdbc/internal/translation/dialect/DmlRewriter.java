@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Writes the clauses of INSERT, UPDATE and DELETE that only other databases have.
  * <p>
  * {@code DELETE FROM u USING t WHERE t.id = u.t_id} becomes
- * {@code DELETE FROM u WHERE EXISTS (SELECT 1 FROM t WHERE t.id = u.t_id)}.
+ * {@code DELETE FROM u WHERE EXISTS (SELECT 1 AS dqlite_using FROM t WHERE t.id = u.t_id)}.
  */
 final class DmlRewriter {
 
@@ -62,8 +62,8 @@ final class DmlRewriter {
 
 	private String of(Spelling spelling) throws SQLException {
 		if (spelling instanceof DialectClause.DeleteUsing delete) {
-			return "WHERE EXISTS (SELECT 1" + (delete.returning() ? " AS " + Statement.Change.USING : "") + " FROM "
-					+ this.text.of(delete.tables()) + ")";
+			return "WHERE EXISTS (SELECT 1 AS " + Statement.Change.USING + " FROM " + this.text.of(delete.tables())
+					+ ")";
 		}
 		if (spelling instanceof DialectClause.DeleteJoined delete) {
 			return "FROM " + delete.target().place().text() + " WHERE _rowid_ IN (SELECT "
