@@ -37,6 +37,11 @@ enum Difference {
 	UNCHECKED_OPERANDS,
 
 	/**
+	 * The label of {@code trim(name)} is {@code trim}, as in the views that are stored.
+	 */
+	LABEL_OF_TRIM,
+
+	/**
 	 * A {@code Double} of more than 15 digits can differ in the last one.
 	 */
 	DOUBLES,

@@ -25,9 +25,10 @@ record Verdict(Outcome outcome, String detail) {
 	private static final Pattern CONDITIONAL = Pattern
 		.compile("\\b(case|coalesce|and|or|in|exists|limit|join|where|having|nullif|is|lag|lead|first_value|count)\\b");
 
-	private static final Pattern UNCHECKED = Pattern.compile("(alter table t add check|create index).*mood|"
-			+ "alter table t alter column mood|insert into t \\(id, mood\\) select|.*\\(id, mood\\) >|"
-			+ "create view .* (doc|mood) > '|.*then doc else \\?\\{String");
+	private static final Pattern UNCHECKED = Pattern
+		.compile("(alter table t add check|create index).*(mood [=>] [^']|[=>] mood)|"
+				+ "alter table t alter column mood|insert into t \\(id, mood\\) select|update t set mood|"
+				+ ".*\\((id|1), mood\\)|.*then doc else \\?\\{String|.*(doc from|[-+] ).*\\?\\{UUID");
 
 	private static final Pattern ROUNDING_COLUMN = Pattern.compile("timestamp(?:tz)?\\(([0-5])\\)");
 
@@ -56,6 +57,13 @@ record Verdict(Outcome outcome, String detail) {
 			return meant(Difference.UNCHECKED_OPERANDS);
 		}
 		if (!actual.isRefusal()) {
+			if (!expected.equals(actual) && expected.format().replace("| btrim>", "| trim>").equals(actual.format())) {
+				return meant(Difference.LABEL_OF_TRIM);
+			}
+			if (!expected.equals(actual) && step.describe().contains("?{Integer")
+					&& expected.format().replace("Integer ", "Long ").equals(actual.format())) {
+				return meant(Difference.INTEGER_WIDTH);
+			}
 			return expected.equals(actual) ? new Verdict(Outcome.SAME, "")
 					: new Verdict(Outcome.DIFFERENT, expected.isRefusal() ? "not refused: " + state : "value");
 		}

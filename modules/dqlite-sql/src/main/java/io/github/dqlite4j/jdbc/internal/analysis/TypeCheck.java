@@ -28,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
+import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,6 +140,7 @@ public final class TypeCheck {
 	 */
 	void common(String construct, List<Facts> values) throws SQLException {
 		require(construct, values, COMMON, SqlState.DATATYPE_MISMATCH);
+		requireValidLiterals(construct, values);
 	}
 
 	/**
@@ -284,7 +286,8 @@ public final class TypeCheck {
 				condition(condition);
 			}
 		}
-		common("CASE", facts(choice.results()));
+		// a CASE may give an enum its next label, as when one is renamed
+		require("CASE", facts(choice.results()), COMMON, SqlState.DATATYPE_MISMATCH);
 	}
 
 	/**
@@ -308,6 +311,7 @@ public final class TypeCheck {
 				this.analysis.refuse(TypeErrors.mismatch(construct, values, SqlState.UNDEFINED_FUNCTION));
 			}
 			require(construct, values, COMMON, SqlState.UNDEFINED_FUNCTION);
+			requireValidLiterals(construct, values);
 			if (values.stream().anyMatch((value) -> value.type().kind().isNumber()) && values.stream()
 				.anyMatch((value) -> value.operand().literal() instanceof String text
 						&& text.matches("(?i)\\s*-inf.*"))) {
@@ -361,6 +365,30 @@ public final class TypeCheck {
 			List<Operand> words = fitting.stream().map((each) -> this.strings.containsKey(each) ? WORD : each).toList();
 			if ((resolver == COMMON || values.size() == 1) && resolver.match(words) == Match.NONE) {
 				fitting.forEach((operand) -> convert(operand, TypeErrors.subject(construct, values)));
+			}
+		}
+	}
+
+	/**
+	 * Enums and documents are stored as texts, so nothing converts a literal beside them.
+	 * The rows of versions may have labels that were renamed since.
+	 */
+	private void requireValidLiterals(String construct, List<Facts> values) throws SQLException {
+		Facts typed = values.stream().filter((value) -> !value.operand().isUntyped()).findFirst().orElse(null);
+		if (typed == null || typed.type().copied()) {
+			return;
+		}
+		Table.Column column = typed.column();
+		List<String> labels = (column != null && column.enumName() != null && !column.table().startsWith("dqlite_"))
+				? column.labels() : List.of();
+		for (Facts value : values) {
+			if (value.operand().isUntyped() && value.operand().literal() instanceof String text) {
+				String fault = (!labels.isEmpty() && !labels.contains(text)) ? "no label. Use one of " + labels
+						: (typed.type().kind() == Kind.JSON && !JsonSyntax.isValid(text))
+								? "no JSON. Put a text into double quotes" : null;
+				if (fault != null && !GeneratedSql.isRunning()) {
+					this.analysis.refuse(TypeErrors.invalid(construct, values, text, fault));
+				}
 			}
 		}
 	}
@@ -426,10 +454,15 @@ public final class TypeCheck {
 		if (resolver.match(operands) != Match.NONE) {
 			return operands;
 		}
+		boolean hasFraction = values.stream()
+			.map(Facts::type)
+			.anyMatch((type) -> type.kind() == Kind.DOUBLE || type.kind() == Kind.DECIMAL && type.scale() > 0);
 		for (Kind kind : Kind.values()) {
 			List<Operand> others = new ArrayList<>(operands);
 			for (int i = 0; i < others.size(); i++) {
-				if (values.get(i).otherKinds().contains(kind) && !others.get(i).isUntyped()) {
+				// true stands for a whole number, and for no amount
+				if (values.get(i).otherKinds().contains(kind) && !others.get(i).isUntyped()
+						&& !(hasFraction && others.get(i).kind() == Kind.BOOLEAN)) {
 					others.set(i, Operand.of(SqlType.of(kind)));
 				}
 			}

@@ -48,10 +48,18 @@ final class TypeErrors {
 	 * Return the error for a literal in quotes where a number is needed.
 	 */
 	static SQLException noNumber(String construct, List<Facts> values, String literal) {
-		String needed = Decimals.isNumeric(literal) ? "a whole number. Leave out the quotes"
-				: "a number. Write it like -1234.56";
-		return SqlErrors.data(subject(construct, values) + " has the value '" + SqlErrors.shorten(literal)
-				+ "', which is not " + needed, SqlState.INVALID_TEXT_REPRESENTATION);
+		return invalid(construct, values, literal, Decimals.isNumeric(literal)
+				? "not a whole number. Leave out the quotes" : "not a number. Write it like -1234.56");
+	}
+
+	/**
+	 * Return the error for a literal that is no value of the type beside it.
+	 * @param fault what it is not, and the remedy
+	 */
+	static SQLException invalid(String construct, List<Facts> values, String literal, String fault) {
+		return SqlErrors.data(
+				subject(construct, values) + " has the value '" + SqlErrors.shorten(literal) + "', which is " + fault,
+				SqlState.INVALID_TEXT_REPRESENTATION);
 	}
 
 	/**
