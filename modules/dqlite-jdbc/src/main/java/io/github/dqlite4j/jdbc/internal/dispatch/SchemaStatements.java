@@ -4,7 +4,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -18,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.NameChange;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
@@ -306,7 +306,7 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	@Override
-	public String translate(TableDefinition part, Map<String, String> others, boolean isNew) throws SQLException {
+	public String translate(TableDefinition part, List<Table.Column> others, boolean isNew) throws SQLException {
 		return this.runner.translations().ofPart(part, others, isNew);
 	}
 

@@ -276,7 +276,7 @@ final class Translations {
 	/**
 	 * Return the text to store for a column or constraint that a step adds.
 	 */
-	String ofPart(TableDefinition part, Map<String, String> others, boolean isNew) throws SQLException {
+	String ofPart(TableDefinition part, List<Table.Column> others, boolean isNew) throws SQLException {
 		SqlStatement written = new SqlStatement(part.place().text(), StatementKind.DEFINITION, List.of("ALTER"), null,
 				0, Set.of());
 		return accept(translator((schema, name) -> null).translate(written, part, others, isNew), written, -1)

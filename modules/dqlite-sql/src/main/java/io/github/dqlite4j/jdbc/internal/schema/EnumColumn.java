@@ -78,12 +78,21 @@ public final class EnumColumn {
 	 * Return the labels of a column in their order; none if it is not of an enum.
 	 */
 	public static List<String> labels(Column column) {
-		for (Constraint constraint : column.constraints()) {
-			if (isCheck(constraint) && constraint.expression() instanceof Expression.In list) {
-				return list.items().stream().map((label) -> Identifier.parse(label.place().text()).text()).toList();
-			}
-		}
-		return List.of();
+		return column.constraints()
+			.stream()
+			.map(EnumColumn::labels)
+			.filter((labels) -> !labels.isEmpty())
+			.findFirst()
+			.orElse(List.of());
+	}
+
+	/**
+	 * Return the labels that the check of an enum lists; none for another constraint.
+	 */
+	public static List<String> labels(Constraint constraint) {
+		return (isCheck(constraint) && constraint.expression() instanceof Expression.In list)
+				? list.items().stream().map((label) -> Identifier.parse(label.place().text()).text()).toList()
+				: List.of();
 	}
 
 	/**

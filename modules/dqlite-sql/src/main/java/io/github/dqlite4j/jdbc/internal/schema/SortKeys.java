@@ -79,6 +79,24 @@ public final class SortKeys {
 	}
 
 	/**
+	 * Return the label at a position, the reverse of {@link #ofLabel}.
+	 */
+	public static String labelAt(String position, List<String> labels) {
+		return IntStream.range(0, labels.size())
+			.mapToObj((i) -> " WHEN " + i + " THEN " + Quoting.literal(labels.get(i)))
+			.collect(Collectors.joining("", "CASE " + position, " END"));
+	}
+
+	/**
+	 * Return stored SQL in which the order of an enum has further labels.
+	 */
+	public static String relabeled(String sql, List<String> old, List<String> labels) {
+		int start = "CASE ".length();
+		return sql.replace(ofLabel("", old).substring(start), ofLabel("", labels).substring(start))
+			.replace(labelAt("", old).substring(start), labelAt("", labels).substring(start));
+	}
+
+	/**
 	 * Return the key of a column, or {@code null} if it sorts as it is stored.
 	 */
 	public static @Nullable String of(TableDefinition.Column column) {

@@ -81,12 +81,11 @@ public final class Table {
 	/**
 	 * Take a table that is being defined.
 	 * @param definition its tree, or that of a part of it
-	 * @param others the declared types of the columns that the tree lacks
+	 * @param others the columns that the tree lacks
 	 */
-	public Table(TableDefinition definition, Map<String, String> others) throws SQLException {
+	public Table(TableDefinition definition, List<Column> others) throws SQLException {
 		this(definition, null, List.of());
-		others.forEach((other, type) -> this.columns.add(new Column(this.name, other, type, SqlType.declared(type),
-				null, false, false, false, Use.NONE, false, List.of(), null)));
+		this.columns.addAll(others);
 	}
 
 	private Table(TableDefinition table, Statement.@Nullable Derived view, List<String> indexDefinitions)
@@ -467,6 +466,14 @@ public final class Table {
 	public record Column(String table, String name, String declaredType, SqlType type, @Nullable String defaultValue,
 			boolean generated, boolean nullableKey, boolean required, Use use, boolean leads, List<String> labels,
 			@Nullable String enumName) {
+
+		/**
+		 * Create a column of which only the type matters.
+		 */
+		public Column(String table, String name, String type, List<String> labels, @Nullable String enumName) {
+			this(table, name, type, SqlType.declared(type), null, false, false, false, Use.NONE, false, labels,
+					enumName);
+		}
 
 		/**
 		 * Return the name with that of the table, for messages.

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -14,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.analysis.ColumnNames;
 import io.github.dqlite4j.jdbc.internal.analysis.ConvertedString;
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
@@ -225,10 +225,10 @@ public record Translator(Catalog catalog, Target target) {
 	 * Translate what an ALTER TABLE adds.
 	 * @param written the part as a statement
 	 * @param part a column or constraint in the spelling of SQLite
-	 * @param others the declared types of the other columns
+	 * @param others the other columns
 	 * @param isNew whether to check its types
 	 */
-	public Translation translate(SqlStatement written, TableDefinition part, Map<String, String> others, boolean isNew)
+	public Translation translate(SqlStatement written, TableDefinition part, List<Table.Column> others, boolean isNew)
 			throws SQLException {
 		DdlTranslator definitions = definitions();
 		if (isNew) {

@@ -300,7 +300,7 @@ final class ColumnActions {
 				.removeIf((clause) -> WideDecimals.isTrimCheck(clause.node(), column.name()));
 			alteration.indexes().removeIf(SortIndexes::isSortIndex);
 		}
-		Retranslation dependents = Retranslation.before(alteration, column, translated.type());
+		Retranslation dependents = Retranslation.before(alteration, column, translated);
 		if (converts && !column.isGenerated()) {
 			alteration.convert(column, (using != null) ? using : TypeConversion.value(column, translated.type()));
 		}

@@ -6,9 +6,11 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredRounding;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -40,8 +43,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Translates checks, generated columns and triggers again when a column gets another
- * scale, or changes between date and timestamp. For example, {@code price * 2} is stored
- * as {@code round((price) * (2), 2)}, which would go on rounding to two digits.
+ * scale or more labels, or changes between date and timestamp. For example,
+ * {@code price * 2} is stored as {@code round((price) * (2), 2)}, which would go on
+ * rounding to two digits.
  * <p>
  * The written text is not stored. {@link StoredCalculations} guesses it, and the guess is
  * only used if the old types translate it to what is stored. Otherwise the change is
@@ -63,6 +67,9 @@ final class Retranslation {
 
 	private final SqlType old;
 
+	/** Gives the comparisons in stored SQL the new labels of an enum. */
+	private final UnaryOperator<String> relabeling;
+
 	private final Map<Clause, String> clauses = new LinkedHashMap<>();
 
 	private final Map<String, String> triggers = new LinkedHashMap<>();
@@ -70,20 +77,24 @@ final class Retranslation {
 	/** Whether the column becomes a wide decimal, or is no longer one. */
 	private boolean changesWidth;
 
-	private Retranslation(TableAlteration alteration, ColumnDraft column) {
+	private Retranslation(TableAlteration alteration, ColumnDraft column, ColumnDraft next) {
 		this.alteration = alteration;
 		this.session = alteration.session();
 		this.column = column;
 		this.old = SqlType.declared(column.type());
+		List<String> before = column.labels();
+		List<String> after = next.labels();
+		this.relabeling = (!before.isEmpty() && after.containsAll(before))
+				? (sql) -> SortKeys.relabeled(sql, before, after) : UnaryOperator.identity();
 	}
 
 	/**
 	 * Find the written texts, while the column still has its old type.
 	 */
-	static Retranslation before(TableAlteration alteration, ColumnDraft column, String newType) throws SQLException {
-		Retranslation result = new Retranslation(alteration, column);
+	static Retranslation before(TableAlteration alteration, ColumnDraft column, ColumnDraft next) throws SQLException {
+		Retranslation result = new Retranslation(alteration, column, next);
 		SqlType old = result.old;
-		SqlType type = SqlType.declared(newType);
+		SqlType type = SqlType.declared(next.type());
 		boolean decimals = (old.kind() == SqlType.Kind.DECIMAL || type.kind() == SqlType.Kind.DECIMAL)
 				&& (old.kind() != type.kind() || old.scale() != type.scale());
 		boolean days = old.kind().isTemporal() && type.kind().isTemporal()
@@ -150,8 +161,10 @@ final class Retranslation {
 		String plain = StoredCalculations.plainDecimals(StoredCalculations.plainTimes(StoredRounding.unmarked(stored)));
 		boolean isDate = this.old.kind() == SqlType.Kind.DATE;
 		if (!isDate || !StoredCalculations.hasAny(plain, CUTS_TIME)) {
-			for (String guess : stores ? List.of(StoredCalculations.withoutRounding(plain, this.old.scale()), plain)
-					: List.of(plain)) {
+			// a cast to an integer rounds too
+			List<String> guesses = List.of(stores ? StoredCalculations.withoutRounding(plain, this.old.scale()) : plain,
+					plain, StoredCalculations.withoutRounding(plain, 0));
+			for (String guess : new LinkedHashSet<>(guesses)) {
 				if (yields(rule, guess, stored)) {
 					return guess;
 				}
@@ -196,11 +209,30 @@ final class Retranslation {
 			}
 			clause.setExpression(sql);
 		}
-		if (!this.triggers.isEmpty()) {
+		relabel();
+		if (!this.triggers.isEmpty() || !this.column.labels().isEmpty()) {
 			this.alteration.afterwards((steps) -> replaceTriggers());
 		}
 		if (this.changesWidth || this.old.isWide()) {
 			this.alteration.afterwards(Views::translateWritable);
+		}
+	}
+
+	private void relabel() throws SQLException {
+		for (Clause clause : this.alteration.draft().clauses()) {
+			if (clause.is(Constraint.Kind.CHECK) || clause.is(Constraint.Kind.GENERATED)) {
+				String sql = this.relabeling.apply(clause.expression());
+				if (!sql.equals(clause.expression())) {
+					clause.setExpression(sql);
+				}
+			}
+		}
+		for (SchemaObject index : List.copyOf(this.alteration.indexes())) {
+			String sql = this.relabeling.apply(index.sql());
+			if (!SortIndexes.isSortIndex(index) && !sql.equals(index.sql())) {
+				this.alteration.indexes().remove(index);
+				this.alteration.afterwards((steps) -> steps.executeStored(List.of(index.withSql(sql).create())));
+			}
 		}
 	}
 
@@ -213,7 +245,7 @@ final class Retranslation {
 		for (SchemaObject trigger : this.alteration.catalog().all("trigger")) {
 			String written = this.triggers.get(trigger.name());
 			String sql = (written != null) ? StoredRounding.following(trigger.sql(), this.session.translate(written))
-					: trigger.sql();
+					: this.relabeling.apply(trigger.sql());
 			if (!Table.signature(sql).equals(Table.signature(trigger.sql()))) {
 				requireSameRounding("trigger " + trigger.name(), trigger.sql(), sql);
 				tables.add(trigger.table());

@@ -37,6 +37,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.rebuild.Rebuild;
 import io.github.dqlite4j.jdbc.internal.definitions.rebuild.TableEdit;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
@@ -473,13 +475,14 @@ public final class TableAlteration {
 			session().execute(statement);
 		}
 		translated.after().forEach((statement) -> afterwards((steps) -> steps.execute(statement)));
-		Map<String, String> types = new LinkedHashMap<>();
-		draft().columns()
+		List<Table.Column> others = draft().columns()
 			.stream()
 			.filter((column) -> column != replaced)
-			.forEach((column) -> types.put(column.name(), TypeConversion.plainType(column)));
+			.map((column) -> new Table.Column(name(), column.name(), TypeConversion.plainType(column), column.labels(),
+					EnumColumn.name(column.type())))
+			.toList();
 		return TableDefinition.Item.parse(session()
-			.translate(TableDefinition.of(name(), TableDefinition.Item.parse(translated.sql())), types, isNew));
+			.translate(TableDefinition.of(name(), TableDefinition.Item.parse(translated.sql())), others, isNew));
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
@@ -147,6 +148,13 @@ public final class ColumnDraft {
 		if (!has(Kind.NOT_NULL)) {
 			set(Kind.NULL, Clause.of(this.name, "NOT NULL"));
 		}
+	}
+
+	/**
+	 * Return the labels of its enum; none for another type.
+	 */
+	public List<String> labels() {
+		return this.clauses.stream().flatMap((clause) -> EnumColumn.labels(clause.node()).stream()).toList();
 	}
 
 	public boolean isGenerated() {

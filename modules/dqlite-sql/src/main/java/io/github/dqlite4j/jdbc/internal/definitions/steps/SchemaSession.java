@@ -2,11 +2,11 @@ package io.github.dqlite4j.jdbc.internal.definitions.steps;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.schema.NameChange;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -31,10 +31,10 @@ public interface SchemaSession extends StoredStatements {
 	/**
 	 * Return the text to store for a column or constraint.
 	 * @param part its tree, in the spelling of SQLite
-	 * @param others the declared types of the other columns of its table
+	 * @param others the other columns of its table
 	 * @param isNew whether to check its types. A stored one keeps what was once accepted
 	 */
-	String translate(TableDefinition part, Map<String, String> others, boolean isNew) throws SQLException;
+	String translate(TableDefinition part, List<Table.Column> others, boolean isNew) throws SQLException;
 
 	/**
 	 * Return the text to store for a trigger or view.

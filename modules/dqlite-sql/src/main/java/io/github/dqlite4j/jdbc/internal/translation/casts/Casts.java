@@ -87,13 +87,17 @@ public final class Casts {
 	/**
 	 * Return whether {@code CAST} must be translated like {@code ::} to give the same
 	 * answer. SQLite's own would take the leading digits of a text, even of an IP
-	 * address, and cut a fraction off. A definition keeps its bytes, and a value that
+	 * address, and cut a fraction off. An index or view keeps its bytes, and a value that
 	 * only SQLite has, such as a {@code julianday}, keeps SQLite's cast.
 	 */
 	public static boolean needsExactCast(Context context, Value value, String declared) {
 		SqlType type = SqlType.declared(declared);
+		if (context.isDefinition()) {
+			return context.failsClosed() && (value.is(Kind.TEXT) && type.kind().isNumber()
+					|| value.is(Kind.DOUBLE) && type.kind() == Kind.INTEGER);
+		}
 		boolean ofSqlite = value.is(Kind.UNKNOWN) && !value.is(Form.UNTYPED);
-		return !context.isDefinition() && !ofSqlite && switch (type.kind()) {
+		return !ofSqlite && switch (type.kind()) {
 			case INTEGER -> !value.is(Kind.INTEGER) || type.size() < Long.SIZE;
 			case DOUBLE -> !value.isNumber();
 			default -> declared.matches("(?i)char(acter)?") || IpAddresses.isType(declared) && value.is(Kind.TEXT);
@@ -107,7 +111,7 @@ public final class Casts {
 		SqlType type = SqlType.declared(declared);
 		warnOfWrittenType(declared);
 		Value value = ClockSql.precise(context,
-				(type.kind() == Kind.INSTANT) ? given : checkedInTable(context, textOf(context, given), type));
+				(type.kind() == Kind.INSTANT) ? given : checkedOnWrites(context, textOf(context, given), type));
 		if (isOfOtherDatabase(declared, type)) {
 			return unchanged(context, value, declared);
 		}
@@ -139,18 +143,17 @@ public final class Casts {
 	}
 
 	/**
-	 * Return a text that a CHECK or generated column casts to a number, so that any
-	 * SQLite refuses it unless it is one. A text equals its cast only if all of it is
+	 * Return a text that a CHECK, generated column or trigger casts to a number, so that
+	 * any SQLite refuses it unless it is one. A text equals its cast only if all of it is
 	 * numeric.
 	 */
-	private static Value checkedInTable(Context context, Value value, SqlType type) {
-		if (!context.target().isInTable() || !context.failsClosed() || !value.is(Kind.TEXT) || value.known() != null
-				|| !type.kind().isNumber()) {
+	private static Value checkedOnWrites(Context context, Value value, SqlType type) {
+		if (!context.failsClosed() || !value.is(Kind.TEXT) || value.known() != null || !type.kind().isNumber()) {
 			return value;
 		}
 		boolean whole = type.kind() == Kind.INTEGER;
 		String failure = context.backend()
-			.failure(SqlState.INVALID_TEXT_REPRESENTATION, "A text in a CHECK or generated column is not "
+			.failure(SqlState.INVALID_TEXT_REPRESENTATION, "A text in a CHECK, generated column or trigger is not "
 					+ (whole ? "an integer" : "a number") + ". Correct it");
 		String text = "(" + value.sql() + ")";
 		return value.derived("iif(CAST(" + text + " AS NUMERIC) <> " + text

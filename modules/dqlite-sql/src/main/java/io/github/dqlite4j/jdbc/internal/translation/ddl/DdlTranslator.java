@@ -2,7 +2,6 @@ package io.github.dqlite4j.jdbc.internal.translation.ddl;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -92,7 +91,7 @@ public final class DdlTranslator {
 			if (translates) {
 				new DefinitionCheck(this.catalog).check(table);
 			}
-			return table(table, Map.of(), translates);
+			return table(table, List.of(), translates);
 		}
 		boolean creates = translates && words.get(0).equals("CREATE");
 		String named = creates ? Placeholders.numbered(sql, true) : sql;
@@ -103,20 +102,20 @@ public final class DdlTranslator {
 	/**
 	 * Refuse a column or constraint that ALTER TABLE adds, if a statement with its
 	 * expressions would be refused.
-	 * @param others the declared types of the other columns
+	 * @param others the other columns
 	 */
-	public void check(TableDefinition part, Map<String, String> others) throws SQLException {
+	public void check(TableDefinition part, List<Table.Column> others) throws SQLException {
 		new DefinitionCheck(this.catalog).part(part, others);
 	}
 
 	/**
 	 * Return the text of a table, or of a part of one.
 	 * @param table the tree
-	 * @param others the declared types of the columns that the tree lacks
+	 * @param others the columns that the tree lacks
 	 * @param translates whether expressions are translated. Types and generated ids
 	 * always are, because the engine would get them wrong
 	 */
-	public String table(TableDefinition table, Map<String, String> others, boolean translates) throws SQLException {
+	public String table(TableDefinition table, List<Table.Column> others, boolean translates) throws SQLException {
 		SerialKeys ids = SerialKeys.of(table);
 		Splice text = new Splice(table.place());
 		// the engine refuses more columns

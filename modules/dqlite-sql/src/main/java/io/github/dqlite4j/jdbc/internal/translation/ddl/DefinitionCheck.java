@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc.internal.translation.ddl;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
@@ -52,7 +51,7 @@ record DefinitionCheck(Catalog catalog) {
 	void check(Statement tree) throws SQLException {
 		try {
 			if (tree instanceof TableDefinition table) {
-				part(table, Map.of());
+				part(table, List.of());
 			}
 			else if (tree instanceof Statement.Index index) {
 				index(index);
@@ -95,9 +94,9 @@ record DefinitionCheck(Catalog catalog) {
 
 	/**
 	 * Check columns and constraints.
-	 * @param others the declared types of the columns that the tree lacks
+	 * @param others the columns that the tree lacks
 	 */
-	void part(TableDefinition definition, Map<String, String> others) throws SQLException {
+	void part(TableDefinition definition, List<Table.Column> others) throws SQLException {
 		// the engine refuses more columns
 		if (definition.isVirtual() || definition.columns().size() > Limits.COLUMNS) {
 			return;

@@ -104,10 +104,7 @@ public record EnumOrder(List<String> labels, boolean past) {
 	 * @param sample a value of the enum
 	 */
 	public Value label(String position, Value sample) {
-		String sql = IntStream.range(0, this.labels.size())
-			.mapToObj((i) -> " WHEN " + i + " THEN " + Quoting.literal(this.labels.get(i)))
-			.collect(Collectors.joining("", "CASE " + position, " END"));
-		return sample.derived(sql).sortedBy(this);
+		return sample.derived(SortKeys.labelAt(position, this.labels)).sortedBy(this);
 	}
 
 	/**

@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.calls.ArrayCalls;
 import io.github.dqlite4j.jdbc.internal.translation.calls.Calls;
@@ -211,6 +212,9 @@ public final class Predicates {
 	private void putBesideQuery(Splice text, List<Expression> fields) throws SQLException {
 		for (Expression field : fields) {
 			Value value = this.expressions.of(field);
+			if (value.labels() != null) {
+				throw Unsupported.of("Comparing a row that has an enum with a query", "Compare its columns one by one");
+			}
 			text.put(field, this.textOrder.apply(this.textOrder.collation(List.of(field), List.of(value)),
 					DecimalSql.number(this.context, value)));
 		}

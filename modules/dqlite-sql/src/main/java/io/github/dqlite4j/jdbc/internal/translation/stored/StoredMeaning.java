@@ -43,7 +43,7 @@ public final class StoredMeaning {
 			if (part instanceof Expression.Like like && Patterns.hasOtherPattern(like)) {
 				return new Doubt(Patterns.STORED_LIKE, part.place(), Patterns.REMEDY);
 			}
-			if (comparesSpellings(part, SqlType.Kind::isTemporal)
+			if (ordersEnum(part) || comparesSpellings(part, SqlType.Kind::isTemporal)
 					|| part instanceof Expression.Binary sum && "+-".contains(sum.operator())
 							&& (kind(sum.left()).isTemporal() || kind(sum.right()).isTemporal())) {
 				return new Doubt("A stored expression takes this value by its spelling", part.place(),
@@ -131,13 +131,26 @@ public final class StoredMeaning {
 									&& OtherSpellings.isOther(literal.value(), kind));
 	}
 
+	private boolean ordersEnum(Expression part) {
+		return (part instanceof Expression.Between
+				|| part instanceof Expression.Binary test && test.operator().matches("[<>]=?"))
+				&& Expression.operands(part)
+					.stream()
+					.map(this::column)
+					.anyMatch((column) -> column != null && column.enumName() != null);
+	}
+
 	private static boolean isNumber(Expression operand) {
 		return operand instanceof Expression.Literal literal && literal.kind() == Expression.Literal.Kind.NUMBER;
 	}
 
 	private SqlType.Kind kind(Expression operand) {
-		Table.Column column = (operand.bare() instanceof Expression.Name name) ? this.table.column(name.name()) : null;
+		Table.Column column = column(operand);
 		return (column != null) ? column.type().kind() : SqlType.Kind.UNKNOWN;
+	}
+
+	private Table.@Nullable Column column(Expression operand) {
+		return (operand.bare() instanceof Expression.Name name) ? this.table.column(name.name()) : null;
 	}
 
 }

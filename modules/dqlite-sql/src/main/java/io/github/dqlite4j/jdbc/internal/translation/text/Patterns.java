@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation.text;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -29,6 +30,8 @@ public final class Patterns {
 	 * Without these, a pattern means the same in any case and without an escape.
 	 */
 	private static final Pattern CASE_OR_ESCAPE = Pattern.compile("[\\p{L}\\\\]");
+
+	private static final Pattern PLAIN_ESCAPE = Pattern.compile("[^\\[\\]*?%_\\d]?");
 
 	private static final String BACKSLASH = "\\";
 
@@ -69,10 +72,34 @@ public final class Patterns {
 					+ ")";
 		}
 		if (context.failsClosed()) {
-			context.findings().doubt(STORED_LIKE + " if its pattern is calculated", like.place(), REMEDY);
+			if (character instanceof String given && PLAIN_ESCAPE.matcher(given).matches()) {
+				return start + " GLOB " + glob(pattern.sql(), given) + ")";
+			}
+			context.findings()
+				.doubt("A stored LIKE with a calculated pattern can't have this escape character", like.place(),
+						"write ESCAPE '!', or leave it out");
 		}
 		return !context.backend().hasTextFunctions() ? null : start + " GLOB dqlite_glob(" + pattern.sql() + ", "
 				+ ((escape != null) ? escape.sql() : Quoting.literal(BACKSLASH)) + "))";
+	}
+
+	/**
+	 * Return {@link LikePatterns#glob} in the functions of any SQLite. Once each bracket
+	 * is quoted, none is followed by a digit, so those pairs can stand for what is
+	 * escaped.
+	 */
+	private static String glob(String pattern, String escape) {
+		List<String> pairs = new ArrayList<>(List.of("[", "[[]", "*", "[*]", "?", "[?]"));
+		if (!escape.isEmpty()) {
+			pairs.addAll(List.of(escape + escape, "[1", escape + "%", "[2", escape + "_", "[3", escape, ""));
+		}
+		pairs.addAll(List.of("%", "*", "_", "?", "[1", escape, "[2", "%", "[3", "_"));
+		String sql = pattern;
+		for (int i = 0; i < pairs.size(); i += 2) {
+			sql = "replace(" + sql + ", " + Quoting.literal(pairs.get(i)) + ", " + Quoting.literal(pairs.get(i + 1))
+					+ ")";
+		}
+		return sql;
 	}
 
 	public static boolean hasOtherPattern(Expression.Like like) {
