@@ -113,8 +113,8 @@ final class Cargo {
 	}
 
 	private static long onlyGeneration(Connection connection) throws SQLException {
-		List<String> found = Sql.rows(connection,
-				"SELECT generation, count(*), sum(content = " + content("generation") + ") FROM cargo GROUP BY 1");
+		List<String> found = Sql.rows(connection, "SELECT generation, count(*), count(*) FILTER (WHERE content = "
+				+ content("generation") + ") FROM cargo GROUP BY 1");
 		List<String> tables = Sql.rows(connection,
 				"SELECT name FROM sqlite_schema WHERE type = 'table' AND name LIKE 'cargo%'");
 		List<String> integrity = Sql.rows(connection, "PRAGMA integrity_check");
