@@ -96,6 +96,18 @@ class GeneratedKeysTests {
 	}
 
 	@Test
+	void returnsTheKeysOfATableOutsideOfTheSearchPath() throws SQLException {
+		Sql.execute(this.connection, "create schema app", "create schema audit",
+				"create table audit.log (id bigserial primary key, m text)", "set search_path = app");
+		try (Statement statement = this.connection.createStatement()) {
+			statement.executeUpdate("insert into audit.log (m) values ('x')", new String[] { "id" });
+			assertThat(keys(statement)).containsExactly("id=1");
+			statement.executeUpdate("update audit.log set m = 'y'", Statement.RETURN_GENERATED_KEYS);
+			assertThat(keys(statement)).containsExactly("id=1 m=y");
+		}
+	}
+
+	@Test
 	void failedBatchDoesNotPassRowIdsOffAsKeys() throws SQLException {
 		try (PreparedStatement insert = this.connection.prepareStatement("insert into u (name) values ('a')",
 				Statement.RETURN_GENERATED_KEYS)) {

@@ -175,7 +175,7 @@ public final class GeneratedKeys {
 		List<String> columns = columns(target, ofSqlite ? null : table, runner.executor(), deadline);
 		label(columns.isEmpty() ? List.of(ROWID_LABEL) : columns);
 		this.types = (table != null && !table.columns().isEmpty())
-				? runner.translations().of(query(columns, target), Call.NO_ARGUMENTS, deadline).translation() : null;
+				? runner.translations().ofWrittenTable(query(columns, target), deadline) : null;
 		boolean rowid = columns.isEmpty() || this.singleRow && table != null && isRowid(columns, table);
 		return rowid ? statement : returning(statement, columns);
 	}
@@ -208,8 +208,8 @@ public final class GeneratedKeys {
 	 * Return the query whose result is read like the keys. It is never run.
 	 */
 	private static SqlStatement query(List<String> columns, WriteTarget target) {
-		return new SqlStatement("SELECT " + quoted(columns, "") + " FROM " + tableName(target), StatementKind.QUERY,
-				List.of("SELECT"), null, 0, Set.of());
+		return new SqlStatement("SELECT /* keys */ " + quoted(columns, "") + " FROM " + tableName(target),
+				StatementKind.QUERY, List.of("SELECT"), null, 0, Set.of());
 	}
 
 	private static SqlStatement returning(SqlStatement statement, List<String> columns) throws SQLException {

@@ -229,6 +229,19 @@ final class Translations {
 	 * @throws SQLException if it has no right answer, or the schema can't be read
 	 */
 	Translated of(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline) throws SQLException {
+		return of(statement, arguments, true, deadline);
+	}
+
+	/**
+	 * Translate a query on the table of a translated write. Its name has lost its schema,
+	 * so the search path does not apply.
+	 */
+	Translation ofWrittenTable(SqlStatement query, Deadline deadline) throws SQLException {
+		return of(query, Call.NO_ARGUMENTS, false, deadline).translation();
+	}
+
+	private Translated of(SqlStatement statement, @Nullable Object[] arguments, boolean checksSchemas,
+			Deadline deadline) throws SQLException {
 		if (!Translator.concerns(statement)) {
 			return new Translated(Translation.none(statement, arguments.length), statement, false, -1);
 		}
@@ -241,7 +254,7 @@ final class Translations {
 				return known;
 			}
 		}
-		if (this.schemas.affects(statement)) {
+		if (checksSchemas && this.schemas.affects(statement)) {
 			checkKnownSchemas(statement, deadline);
 		}
 		try {
@@ -256,7 +269,7 @@ final class Translations {
 			}
 		}
 		// another table may have been read from a newer schema than the first one
-		return of(statement, arguments, deadline);
+		return of(statement, arguments, checksSchemas, deadline);
 	}
 
 	private static boolean mayDependOnSchema(SQLException failure) {
