@@ -287,6 +287,13 @@ public final class RowStream implements Closeable {
 	}
 
 	/**
+	 * Set when to give up waiting for each of the remaining batches.
+	 */
+	public void limitFetches(Supplier<Deadline> fetches) {
+		this.deadlines = fetches;
+	}
+
+	/**
 	 * Return for how many nanoseconds the batches after the first one were awaited.
 	 */
 	public long receivingNanos() {

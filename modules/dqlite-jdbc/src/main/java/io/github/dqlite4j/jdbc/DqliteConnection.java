@@ -852,6 +852,11 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	@Override
+	public void endLocalSettings() throws SQLException {
+		this.runner.endLocalSettings();
+	}
+
+	@Override
 	public void announceSchema(String name) {
 		this.runner.schemas().announce(name);
 	}

@@ -404,7 +404,7 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	@Override
 	public void commit() throws DatabaseException {
 		if (getConnection() instanceof JdbcConnection) {
-			checkForeignKeys();
+			endChangeSet();
 		}
 		Savepoint savepoint = this.lastCommit;
 		if (savepoint != null) {
@@ -459,11 +459,14 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	}
 
 	/**
-	 * Check the foreign keys that a change set has deferred, as the end of a transaction
-	 * does.
+	 * End the local settings of a change set and check the foreign keys that it has
+	 * deferred, as the end of a transaction does.
 	 */
-	private void checkForeignKeys() throws DatabaseException {
+	private void endChangeSet() throws DatabaseException {
 		try (Statement statement = connection().createStatement()) {
+			if (this.lastCommit != null) {
+				connection().unwrap(CatalogConnection.class).endLocalSettings();
+			}
 			try (ResultSet deferred = statement.executeQuery("PRAGMA defer_foreign_keys")) {
 				if (!deferred.next() || !deferred.getBoolean(1)) {
 					return;

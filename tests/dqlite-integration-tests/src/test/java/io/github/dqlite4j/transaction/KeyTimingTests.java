@@ -62,6 +62,13 @@ class KeyTimingTests {
 	}
 
 	@Test
+	void verbatimWriteObeysSetConstraints() throws SQLException {
+		Sql.execute(node.url(), "begin", "set constraints all deferred",
+				"/* verbatim */ insert into link values (1, 9)", "insert into post values (9)", "commit");
+		assertThat(Sql.rows(node.url(), "select loose from link")).containsExactly("9");
+	}
+
+	@Test
 	void deleteLocksOnlyItsRowsAndCountsThemAfterItsWait() throws Exception {
 		this.other.runs("update reply set post = 9, up = null where id = 3");
 		assertThat(this.client.answerTo("delete from reply where post = 2")).isEqualTo("2");

@@ -2,7 +2,9 @@ package io.github.dqlite4j.transaction;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
@@ -73,6 +75,23 @@ class StatementTimeoutTests {
 			Sql.execute(connection, statements.split(" \\| "));
 			assertThat(Sql.rows(connection, "select count(*) from generate_series(1, 200000)"))
 				.containsExactly("200000");
+		}
+	}
+
+	@Test
+	void sparesTheTimeInWhichTheApplicationHandlesRows() throws SQLException {
+		try (Connection connection = node.connect();
+				Connection other = node.connect();
+				Statement statement = connection.createStatement()) {
+			Sql.execute(connection, "set statement_timeout = '3s'");
+			Sql.execute(other, "set statement_timeout = '3s'");
+			ResultSet rows = statement.executeQuery("select repeat('x', 1000) || n from generate_series(1, 50000) n");
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.rows(other, "select " + ENDLESS));
+			int count = 0;
+			while (rows.next()) {
+				count++;
+			}
+			assertThat(count).isEqualTo(50000);
 		}
 	}
 

@@ -51,4 +51,10 @@ public interface CatalogConnection extends Connection {
 	 */
 	void announceTable(String name);
 
+	/**
+	 * End SET LOCAL and SET CONSTRAINTS, for a tool that only pretends to commit.
+	 * @throws SQLException if a deferred key is violated
+	 */
+	void endLocalSettings() throws SQLException;
+
 }

@@ -1,11 +1,14 @@
 package io.github.dqlite4j.jdbc.internal.dispatch;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.internal.execution.Action;
+import io.github.dqlite4j.jdbc.internal.session.Timeouts;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +39,18 @@ public record Call(Origin origin, @Nullable Object[] arguments, GeneratedKeys ke
 		return new Call(this.origin, values, this.keys, this.deadline, this.hook, this.cursors);
 	}
 
-	Call until(Deadline end) {
-		return (end == this.deadline) ? this
-				: new Call(this.origin, this.arguments, this.keys, end, this.hook, this.cursors);
+	/**
+	 * Return the call under {@code SET statement_timeout}. As for a cursor of PostgreSQL,
+	 * that limits each further fetch, and not what the application does between them.
+	 */
+	Call limitedBy(Timeouts timeouts, int executions) {
+		Deadline end = timeouts.ofStatements(this.deadline, executions);
+		if (end == this.deadline) {
+			return this;
+		}
+		Supplier<Deadline> fetches = () -> timeouts.ofExchange(timeouts.ofStatements(this.deadline, 1));
+		return new Call(this.origin, this.arguments, this.keys, end, this.hook,
+				(this.cursors != null) ? new LimitedCursors(this.cursors, fetches) : null);
 	}
 
 	Call withoutKeys() {
@@ -88,6 +100,21 @@ public record Call(Origin origin, @Nullable Object[] arguments, GeneratedKeys ke
 		}
 		return Result
 			.of((this.origin == Origin.HOOK) ? this.cursors.openAside(query, rows) : this.cursors.open(query, rows));
+	}
+
+	private record LimitedCursors(Cursors cursors, Supplier<Deadline> fetches) implements Cursors {
+
+		@Override
+		public ResultSet open(@Nullable Translation query, RowStream rows) throws SQLException {
+			rows.limitFetches(this.fetches);
+			return this.cursors.open(query, rows);
+		}
+
+		@Override
+		public ResultSet openAside(@Nullable Translation query, RowStream rows) throws SQLException {
+			return this.cursors.openAside(query, rows);
+		}
+
 	}
 
 	/**

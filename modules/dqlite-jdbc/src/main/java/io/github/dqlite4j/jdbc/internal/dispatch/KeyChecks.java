@@ -31,6 +31,7 @@ import io.github.dqlite4j.jdbc.internal.session.TransactionalSettings.Setting;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.transaction.RowLocks;
 import io.github.dqlite4j.jdbc.internal.transaction.ViolationSearch;
+import io.github.dqlite4j.jdbc.sql.Pragma;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,8 @@ import org.jspecify.annotations.Nullable;
 final class KeyChecks {
 
 	private static final int CONDITIONS_IN_QUERY = 100;
+
+	private static final Pragma DEFERRAL = new Pragma("DEFER_FOREIGN_KEYS", true);
 
 	private final Runner runner;
 
@@ -163,6 +166,10 @@ final class KeyChecks {
 	 */
 	<T> T run(SqlStatement sent, Deadline deadline, Action<T> write, UnaryOperator<SQLException> naming)
 			throws SQLException {
+		if (DEFERRAL.equals(sent.pragma())) {
+			// the application takes over
+			this.engineDefers = false;
+		}
 		try {
 			return concern(sent, deadline) ? watched(sent, deadline, write, false) : write.run();
 		}
@@ -284,8 +291,8 @@ final class KeyChecks {
 	}
 
 	private @Nullable ReachedKeys keysOf(SqlStatement sent, Deadline deadline) throws SQLException {
-		WriteReach write = (sent.kind().writes() && !sent.has(SqlStatement.Trait.VERBATIM)) ? WriteReach.of(sent)
-				: null;
+		boolean isExempt = sent.has(SqlStatement.Trait.VERBATIM) && this.timing.get() == KeyTiming.AS_DECLARED;
+		WriteReach write = (sent.kind().writes() && !isExempt) ? WriteReach.of(sent) : null;
 		if (write == null) {
 			return null;
 		}

@@ -126,6 +126,14 @@ public final class Runner {
 		return this.translations;
 	}
 
+	/**
+	 * End what was set for the open transaction, as its commit would.
+	 */
+	public void endLocalSettings() throws SQLException {
+		this.keyChecks.beforeCommit(Deadline.NEVER);
+		this.sessions.settings().endLocal();
+	}
+
 	KeyChecks keyChecks() {
 		return this.keyChecks;
 	}
@@ -278,7 +286,7 @@ public final class Runner {
 	private Call limited(SqlStatement statement, int executions, Call call) {
 		return switch (statement.kind()) {
 			case COMMIT, ROLLBACK, SAVEPOINT -> call;
-			default -> call.until(this.sessions.timeouts().ofStatements(call.deadline(), executions));
+			default -> call.limitedBy(this.sessions.timeouts(), executions);
 		};
 	}
 

@@ -62,6 +62,13 @@ public final class TransactionalSettings {
 		}
 	}
 
+	/**
+	 * End SET LOCAL, although the transaction goes on.
+	 */
+	public void endLocal() {
+		this.changes.forEach((change) -> change.setting().endLocal());
+	}
+
 	private void undoFrom(int index) {
 		while (this.changes.size() > index) {
 			this.changes.removeLast().undo();
