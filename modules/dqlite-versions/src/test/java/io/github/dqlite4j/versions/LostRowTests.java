@@ -150,6 +150,16 @@ class LostRowTests {
 		assertKept(versioned);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "smallserial", "serial" })
+	void tableThatAResetCreatesAgainGivesNoIdTwice(String type) throws SQLException {
+		Connection versioned = node.connect();
+		run(versioned, "CREATE TABLE t (id " + type + " PRIMARY KEY, n TEXT)", "INSERT INTO t (n) VALUES ('a')", COMMIT,
+				"ALTER TABLE t ADD w INT", "INSERT INTO t (n) VALUES ('b'), ('c')", COMMIT,
+				"CALL dolt_reset('--hard', 'HEAD~1')");
+		assertThat(query(versioned, "INSERT INTO t (n) VALUES ('d') RETURNING id")).containsExactly("4");
+	}
+
 	private Connection tag(String definitions) throws SQLException {
 		Connection versioned = node.connect();
 		run(node.connect("?verbatim=true"), definitions, "INSERT INTO t (id, n) VALUES (1, 'a'), (2, 'b')");

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.IdCounters;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +42,8 @@ final class GeneratedIds {
 	 */
 	static Map<String, Long> last(Database database) throws SQLException {
 		Map<String, Long> last = new TreeMap<>();
-		List<String> narrow = new ArrayList<>();
-		database.query((row) -> {
-			if (!IdCounters.hasRoomForRanges(TableDefinition.parse(row.getString(2)))) {
-				narrow.add(row.getString(1));
-			}
-			return last.put(row.getString(1), 0L);
-		}, "SELECT name, sql FROM sqlite_schema WHERE type = 'table' AND sql LIKE '%AUTOINCREMENT%'");
+		database.query((row) -> last.put(row.getString(1), 0L),
+				"SELECT name FROM sqlite_schema WHERE type = 'table' AND sql LIKE '%AUTOINCREMENT%'");
 		// the engine creates this table with the first one that needs it
 		if (last.isEmpty() || !database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'sqlite_sequence'")) {
 			last.clear();
@@ -65,7 +59,6 @@ final class GeneratedIds {
 				}, GIVEN_IDS);
 			}
 		}
-		narrow.forEach(last::remove);
 		return last;
 	}
 
@@ -107,7 +100,7 @@ final class GeneratedIds {
 			if (former != null && former > last) {
 				last = former;
 			}
-			else if (!all.keySet().equals(Set.of(branch))) {
+			else if (!all.keySet().equals(Set.of(branch)) && counters.find(table.getKey()) != null) {
 				long highest = Math.max(last,
 						all.values().stream().mapToLong((ids) -> ids.getOrDefault(table.getKey(), 0L)).max().orElse(0));
 				last = branches.reserveIds(table.getKey(), highest, RANGE);

@@ -24,7 +24,8 @@ public record IdCounters(Database database) {
 	static final String MARK = " /* for branches */ AUTOINCREMENT";
 
 	/**
-	 * Return the table if the engine generates its key, otherwise {@code null}.
+	 * Return the table if the engine generates its key and branches can have ranges of
+	 * it, otherwise {@code null}.
 	 */
 	public @Nullable Table find(String name) throws SQLException {
 		SchemaObject stored = this.database.first(SchemaObject::read, """
@@ -50,7 +51,7 @@ public record IdCounters(Database database) {
 	 * Return whether branches can have ranges of a table's IDs. A single one would pass
 	 * the end of a {@code smallint}.
 	 */
-	public static boolean hasRoomForRanges(TableDefinition table) {
+	private static boolean hasRoomForRanges(TableDefinition table) {
 		return DeclaredId.largestId(table) > Short.MAX_VALUE;
 	}
 
