@@ -162,13 +162,13 @@ final class DatabaseConversion {
 		ForeignTable accepted = table;
 		for (ForeignColumn column : table.columns()) {
 			String refusal = null;
-			if (column.expression() != null && !table.isRowId(column)) {
+			if (column.expression() != null && !table.isCounter(column)) {
 				refusal = attempt(bare.with(column).createSql());
 				if (refusal == null) {
 					execute("DROP TABLE " + ForeignTable.quote(table.name()));
 				}
 			}
-			else if (column.origin() != ForeignColumn.Origin.GIVEN && !table.isRowId(column)) {
+			else if (column.origin() != ForeignColumn.Origin.GIVEN && !table.isCounter(column)) {
 				refusal = "the other database does not tell how it is generated";
 			}
 			if (refusal != null) {

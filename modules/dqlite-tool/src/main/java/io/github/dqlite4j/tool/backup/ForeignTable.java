@@ -32,6 +32,13 @@ record ForeignTable(String name, List<ForeignColumn> columns, List<String> prima
 	}
 
 	/**
+	 * Return whether the engine numbers the rows in a column.
+	 */
+	boolean isCounter(ForeignColumn column) {
+		return isRowId(column) && column.origin() == ForeignColumn.Origin.COUNTED;
+	}
+
+	/**
 	 * Return the columns whose values are copied.
 	 */
 	List<ForeignColumn> storedColumns() {
@@ -48,11 +55,11 @@ record ForeignTable(String name, List<ForeignColumn> columns, List<String> prima
 		for (ForeignColumn column : this.columns) {
 			boolean key = isRowId(column);
 			rowId |= key;
-			parts.add(
-					quote(column.name()) + " "
-							+ (key ? ((column.origin() == ForeignColumn.Origin.COUNTED)
-									? "INTEGER PRIMARY KEY AUTOINCREMENT" : "BIGINT PRIMARY KEY")
-									: column.declaration()));
+			String type = isCounter(column) ? "INTEGER PRIMARY KEY AUTOINCREMENT"
+					: key ? "BIGINT PRIMARY KEY"
+							+ ((column.expression() != null) ? " DEFAULT " + column.expression() : "")
+							: column.declaration();
+			parts.add(quote(column.name()) + " " + type);
 		}
 		if (!this.primaryKey.isEmpty() && !rowId) {
 			parts.add("PRIMARY KEY " + names(this.primaryKey));

@@ -146,6 +146,16 @@ class ForeignDatabaseTests {
 	}
 
 	@Test
+	void keepsTheDefaultOfAKey() throws Exception {
+		create("create sequence s start with 7",
+				"create table t (id bigint default next value for s primary key, n int)");
+		assertThat(restore("numbered", "--driver", driver()).ok().err()).isEmpty();
+		try (Connection connection = node.connectTo("numbered")) {
+			assertThat(Sql.rows(connection, "insert into t (n) values (1) returning id")).containsExactly("7");
+		}
+	}
+
+	@Test
 	void translatesAlsoForAVerbatimUrl() throws Exception {
 		create("create sequence s start with 7",
 				"create table t (size enum('s', 'l') default 's', n bigint default next value for s)",
