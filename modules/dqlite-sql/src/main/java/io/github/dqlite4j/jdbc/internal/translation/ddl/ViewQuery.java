@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
@@ -27,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -267,12 +269,25 @@ final class ViewQuery {
 		for (Query.Source source : sources.stream().distinct().toList()) {
 			List<RowType.Field> fields = this.analysis.of(source).row().fields();
 			StringJoiner list = new StringJoiner(", ", "(SELECT ", " FROM " + source.place().text() + ")");
-			for (int i = 0; i < fields.size(); i++) {
+			List<Integer> used = IntStream.range(0, fields.size())
+				.filter((i) -> mayUse(fields.get(i).name()))
+				.boxed()
+				.toList();
+			for (int i : (used.isEmpty() && !fields.isEmpty()) ? List.of(0) : used) {
 				list.add(item(fields.get(i).name(), label(source, i), true));
 			}
 			this.text.put(source.place(), list + alias(source));
 		}
 		return this.text.text();
+	}
+
+	/**
+	 * A column that the view does not use can still be dropped.
+	 */
+	private boolean mayUse(String column) {
+		return SqlTokens.all(this.sql).stream().anyMatch((token) -> token.name().equalsIgnoreCase(column)) || selects()
+			.anyMatch((select) -> shared(select).anyMatch(column::equalsIgnoreCase)
+					|| showsColumns(select) && select.items().stream().anyMatch((item) -> item.expression() == null));
 	}
 
 	private static String alias(Query.Source source) {
