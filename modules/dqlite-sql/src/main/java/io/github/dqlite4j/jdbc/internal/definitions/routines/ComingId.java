@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.definitions.routines;
 
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -42,13 +43,23 @@ record ComingId(String table, String column) {
 	}
 
 	private long harmlessUses(Query query) {
-		return query.parts()
-			.stream()
-			.flatMap((part) -> (part instanceof Query.Select select)
-					? Stream.concat(Stream.ofNullable(select.where()), select.from().conditions().stream())
-					: Stream.empty())
-			.mapToLong(this::harmlessUses)
-			.sum();
+		long uses = query.with().stream().mapToLong((table) -> harmlessUses(table.query())).sum();
+		for (Query.Part part : query.parts()) {
+			if (part instanceof Query.Select select) {
+				uses += Stream
+					.concat(Stream.of(select.where(), select.having()).filter(Objects::nonNull),
+							select.from().conditions().stream())
+					.mapToLong(this::harmlessUses)
+					.sum();
+				uses += select.from()
+					.tables()
+					.map(Query.Source::query)
+					.filter(Objects::nonNull)
+					.mapToLong(this::harmlessUses)
+					.sum();
+			}
+		}
+		return uses;
 	}
 
 	private boolean isId(Expression operand) {
