@@ -88,7 +88,7 @@ public final class SortKeys {
 	}
 
 	/**
-	 * Return stored SQL in which the order of an enum has further labels.
+	 * Return stored SQL in which the order of an enum has other labels.
 	 */
 	public static String relabeled(String sql, List<String> old, List<String> labels) {
 		int start = "CASE ".length();

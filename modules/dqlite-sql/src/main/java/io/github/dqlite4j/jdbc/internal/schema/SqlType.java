@@ -36,9 +36,10 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	public static final SqlType INTEGER = new SqlType(Kind.INTEGER, Integer.SIZE, -1, false);
 
 	/**
-	 * The prefix of types in a table from {@code CREATE TABLE … AS}. A
-	 * {@code COPIED_DATE} converts values like a {@code DATE}, but keeps one such as
-	 * {@code 'none'} instead of refusing it. Earlier drivers go by its affinity.
+	 * The prefix of types in views of history, and in an older table from
+	 * {@code CREATE TABLE … AS}. A {@code COPIED_DATE} converts values like a
+	 * {@code DATE}, but keeps one such as {@code 'none'} instead of refusing it. Earlier
+	 * drivers go by its affinity.
 	 */
 	public static final String COPIED = "COPIED_";
 

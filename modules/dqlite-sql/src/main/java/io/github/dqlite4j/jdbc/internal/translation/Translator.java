@@ -234,6 +234,9 @@ public record Translator(Catalog catalog, Target target) {
 		if (isNew) {
 			definitions.check(part, others);
 		}
+		else {
+			definitions.repeat();
+		}
 		return new Translation(written.withSql(definitions.table(part, others, true)), List.of(), definitions.doubt());
 	}
 

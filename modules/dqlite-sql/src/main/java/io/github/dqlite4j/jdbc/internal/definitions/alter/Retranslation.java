@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -67,8 +66,9 @@ final class Retranslation {
 
 	private final SqlType old;
 
-	/** Gives the comparisons in stored SQL the new labels of an enum. */
-	private final UnaryOperator<String> relabeling;
+	private final List<String> oldLabels;
+
+	private final List<String> labels;
 
 	private final Map<Clause, String> clauses = new LinkedHashMap<>();
 
@@ -82,10 +82,8 @@ final class Retranslation {
 		this.session = alteration.session();
 		this.column = column;
 		this.old = SqlType.declared(column.type());
-		List<String> before = column.labels();
-		List<String> after = next.labels();
-		this.relabeling = (!before.isEmpty() && after.containsAll(before))
-				? (sql) -> SortKeys.relabeled(sql, before, after) : UnaryOperator.identity();
+		this.oldLabels = column.labels();
+		this.labels = next.labels();
 	}
 
 	/**
@@ -143,7 +141,8 @@ final class Retranslation {
 		for (SchemaObject trigger : this.alteration.catalog().all("trigger")) {
 			List<String> words = SqlTokens.all(trigger.sql()).stream().map(SqlToken::name).toList();
 			if (trigger.isOfVersions() || trigger.sql().contains(TimeTrigger.MARK)
-					|| !ObjectName.isAmong(this.alteration.name(), words)) {
+					|| !ObjectName.isAmong(this.alteration.name(), words)
+					|| !ObjectName.isAmong(this.column.name(), words) && !ObjectName.isAmong("INTO", words)) {
 				continue;
 			}
 			String written = written("trigger " + trigger.name(), trigger.sql(), true, this.session::translate);
@@ -209,8 +208,10 @@ final class Retranslation {
 			}
 			clause.setExpression(sql);
 		}
-		relabel();
-		if (!this.triggers.isEmpty() || !this.column.labels().isEmpty()) {
+		if (relabels()) {
+			relabel();
+		}
+		if (!this.triggers.isEmpty() || relabels()) {
 			this.alteration.afterwards((steps) -> replaceTriggers());
 		}
 		if (this.changesWidth || this.old.isWide()) {
@@ -218,18 +219,40 @@ final class Retranslation {
 		}
 	}
 
+	private boolean relabels() {
+		return !this.oldLabels.isEmpty() && !this.labels.isEmpty() && !this.labels.equals(this.oldLabels);
+	}
+
+	/**
+	 * Give the comparisons in stored SQL the new labels of the enum. Those of another
+	 * enum with the same labels look alike.
+	 */
+	private String relabeled(String name, String stored) throws SQLException {
+		if (!relabels() || !ColumnChange.mentions(stored, this.column.name())) {
+			return stored;
+		}
+		String sql = SortKeys.relabeled(stored, this.oldLabels, this.labels);
+		for (ColumnDraft other : sql.equals(stored) ? List.<ColumnDraft>of() : this.alteration.draft().columns()) {
+			if (other.labels().equals(this.oldLabels) && !other.type().equals(this.column.type())
+					&& ColumnChange.mentions(stored, other.name())) {
+				throw refusal(name, "which also uses " + other.name() + " of an enum with the same labels");
+			}
+		}
+		return sql;
+	}
+
 	private void relabel() throws SQLException {
 		for (Clause clause : this.alteration.draft().clauses()) {
 			if (clause.is(Constraint.Kind.CHECK) || clause.is(Constraint.Kind.GENERATED)) {
-				String sql = this.relabeling.apply(clause.expression());
+				String sql = relabeled(describe(clause), clause.expression());
 				if (!sql.equals(clause.expression())) {
 					clause.setExpression(sql);
 				}
 			}
 		}
 		for (SchemaObject index : List.copyOf(this.alteration.indexes())) {
-			String sql = this.relabeling.apply(index.sql());
-			if (!SortIndexes.isSortIndex(index) && !sql.equals(index.sql())) {
+			String sql = SortIndexes.isSortIndex(index) ? index.sql() : relabeled("index " + index.name(), index.sql());
+			if (!sql.equals(index.sql())) {
 				this.alteration.indexes().remove(index);
 				this.alteration.afterwards((steps) -> steps.executeStored(List.of(index.withSql(sql).create())));
 			}
@@ -245,7 +268,7 @@ final class Retranslation {
 		for (SchemaObject trigger : this.alteration.catalog().all("trigger")) {
 			String written = this.triggers.get(trigger.name());
 			String sql = (written != null) ? StoredRounding.following(trigger.sql(), this.session.translate(written))
-					: this.relabeling.apply(trigger.sql());
+					: relabeled("trigger " + trigger.name(), trigger.sql());
 			if (!Table.signature(sql).equals(Table.signature(trigger.sql()))) {
 				requireSameRounding("trigger " + trigger.name(), trigger.sql(), sql);
 				tables.add(trigger.table());

@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
@@ -151,6 +152,7 @@ public final class EnumTypes {
 
 	private void renameLabel(String name, String old, String label) throws SQLException {
 		List<String> labels = require(name);
+		List<String> before = List.copyOf(labels);
 		int index = indexOf(labels, old, name);
 		add(labels, index, label, name);
 		labels.remove(index + 1);
@@ -160,7 +162,7 @@ public final class EnumTypes {
 				throw Refusals.unsupported("Renaming a label of the array " + use.tableName() + "." + use.column(),
 						"change its type to text[], rename the label, update the rows, and change the type back");
 			}
-			requireNotNamed(use, old);
+			requireNotNamed(use, old, before);
 			String column = Quoting.identifier(use.column());
 			String sql = use.table() + " " + use.alter() + " TYPE " + Quoting.name(name) + " USING CASE " + column
 					+ " WHEN " + Quoting.literal(old) + " THEN " + Quoting.literal(label) + " ELSE " + column + " END";
@@ -175,12 +177,15 @@ public final class EnumTypes {
 	 * In PostgreSQL, a view, index or CHECK follows a label to its new name. Here it
 	 * would compare with a text that no row has.
 	 */
-	private void requireNotNamed(Use use, String label) throws SQLException {
+	private void requireNotNamed(Use use, String label, List<String> labels) throws SQLException {
 		String literal = Quoting.literal(label);
 		for (SchemaObject object : new StoredSchema(this.session)
 			.objects("instr(sql, ?) AND instr(lower(sql), lower(?))", literal, use.column())) {
-			boolean names = !object.type().equals("table")
-					|| EnumColumn.isNamedIn(TableDefinition.parse(object.sql()), label);
+			// the order of all labels follows the change, but not in a view
+			String sql = object.type().equals("view") ? object.sql()
+					: SortKeys.relabeled(object.sql(), labels, List.of(""));
+			boolean names = object.type().equals("table") ? EnumColumn.isNamedIn(TableDefinition.parse(sql), label)
+					: sql.contains(literal);
 			if (names && !SortIndexes.isSortIndex(object)
 					&& (object.type().equals("view") || object.table().equalsIgnoreCase(use.tableName()))) {
 				throw Refusals.unsupported(

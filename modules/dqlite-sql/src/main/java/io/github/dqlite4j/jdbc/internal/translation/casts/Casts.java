@@ -87,13 +87,14 @@ public final class Casts {
 	/**
 	 * Return whether {@code CAST} must be translated like {@code ::} to give the same
 	 * answer. SQLite's own would take the leading digits of a text, even of an IP
-	 * address, and cut a fraction off. An index or view keeps its bytes, and a value that
-	 * only SQLite has, such as a {@code julianday}, keeps SQLite's cast.
+	 * address, and cut a fraction off. An index, a view and what is stored already keep
+	 * their bytes, and a value that only SQLite has, such as a {@code julianday}, keeps
+	 * SQLite's cast.
 	 */
 	public static boolean needsExactCast(Context context, Value value, String declared) {
 		SqlType type = SqlType.declared(declared);
 		if (context.isDefinition()) {
-			return context.failsClosed() && (value.is(Kind.TEXT) && type.kind().isNumber()
+			return context.failsClosed() && !context.isRepeated() && (value.is(Kind.TEXT) && type.kind().isNumber()
 					|| value.is(Kind.DOUBLE) && type.kind() == Kind.INTEGER);
 		}
 		boolean ofSqlite = value.is(Kind.UNKNOWN) && !value.is(Form.UNTYPED);

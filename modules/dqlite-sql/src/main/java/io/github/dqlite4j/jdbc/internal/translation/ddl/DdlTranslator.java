@@ -94,6 +94,10 @@ public final class DdlTranslator {
 			return table(table, List.of(), translates);
 		}
 		boolean creates = translates && words.get(0).equals("CREATE");
+		if (creates && words.contains("TRIGGER")
+				&& new DefinitionCheck(this.catalog).exists(StatementParser.read(sql).tree())) {
+			repeat();
+		}
 		String named = creates ? Placeholders.numbered(sql, true) : sql;
 		String plain = creates ? new DependentObjects(this.catalog, this.stored).definition(named) : named;
 		return (plain.equals(named) && words.contains("VIEW")) ? TextCasts.replace(named) : plain;
@@ -106,6 +110,13 @@ public final class DdlTranslator {
 	 */
 	public void check(TableDefinition part, List<Table.Column> others) throws SQLException {
 		new DefinitionCheck(this.catalog).part(part, others);
+	}
+
+	/**
+	 * Note that the definition is stored already.
+	 */
+	public void repeat() {
+		this.stored.repeat();
 	}
 
 	/**

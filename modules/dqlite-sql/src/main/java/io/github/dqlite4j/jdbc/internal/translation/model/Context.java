@@ -61,6 +61,8 @@ public final class Context {
 
 	private boolean exact;
 
+	private boolean repeated;
+
 	private int depth;
 
 	private int addedColumns;
@@ -174,6 +176,17 @@ public final class Context {
 
 	public boolean isTrigger() {
 		return this.target.isTrigger();
+	}
+
+	/**
+	 * Note that the text is a translation that was stored.
+	 */
+	public void repeat() {
+		this.repeated = true;
+	}
+
+	public boolean isRepeated() {
+		return this.repeated;
 	}
 
 	public boolean failsClosed() {

@@ -54,8 +54,18 @@ public final class StoredSql {
 
 	private @Nullable Doubt doubt;
 
+	private boolean repeats;
+
 	public StoredSql(Catalog catalog) {
 		this.catalog = catalog;
+	}
+
+	/**
+	 * Note that the definition is stored already, and is translated again for another
+	 * type.
+	 */
+	public void repeat() {
+		this.repeats = true;
 	}
 
 	/**
@@ -312,7 +322,11 @@ public final class StoredSql {
 
 	public Context context(Use use) {
 		boolean readsTables = use == Use.VIEW || use == Use.TRIGGER;
-		return StatementEnvironment.newStoredContext(readsTables ? this.catalog : Catalog.NONE, use);
+		Context context = StatementEnvironment.newStoredContext(readsTables ? this.catalog : Catalog.NONE, use);
+		if (this.repeats) {
+			context.repeat();
+		}
+		return context;
 	}
 
 	/**
