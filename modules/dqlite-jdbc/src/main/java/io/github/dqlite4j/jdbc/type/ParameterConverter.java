@@ -268,7 +268,7 @@ public final class ParameterConverter {
 	}
 
 	private static @Nullable Object toText(Object value) throws SQLException {
-		Object converted = convert(value);
+		Object converted = (value instanceof Boolean) ? value : convert(value);
 		return (converted instanceof byte[] || converted == null) ? converted : converted.toString();
 	}
 

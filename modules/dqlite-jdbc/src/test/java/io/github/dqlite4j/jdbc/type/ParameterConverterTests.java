@@ -135,6 +135,7 @@ class ParameterConverterTests {
 		assertThat(ParameterConverter.convert(3, Types.REAL)).isEqualTo(3.0);
 		assertThat(ParameterConverter.convert(1.10, Types.DECIMAL)).isEqualTo("1.1");
 		assertThat(ParameterConverter.convert(5, Types.VARCHAR)).isEqualTo("5");
+		assertThat(ParameterConverter.convert(true, Types.VARCHAR)).isEqualTo("true");
 		assertThat(ParameterConverter.convert(new byte[] { 1 }, Types.VARCHAR)).isEqualTo(new byte[] { 1 });
 		assertThat(ParameterConverter.convert("x", Types.OTHER)).isEqualTo("x");
 		assertThat(ParameterConverter.convert(null, Types.INTEGER)).isNull();
