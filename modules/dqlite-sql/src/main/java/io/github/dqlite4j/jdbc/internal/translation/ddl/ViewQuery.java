@@ -285,9 +285,11 @@ final class ViewQuery {
 	 * A column that the view does not use can still be dropped.
 	 */
 	private boolean mayUse(String column) {
-		return SqlTokens.all(this.sql).stream().anyMatch((token) -> token.name().equalsIgnoreCase(column)) || selects()
-			.anyMatch((select) -> shared(select).anyMatch(column::equalsIgnoreCase)
-					|| showsColumns(select) && select.items().stream().anyMatch((item) -> item.expression() == null));
+		return names().stream().anyMatch((name) -> this.analysis.binding(name) == Binding.Unresolved.WHOLE_ROW)
+				|| SqlTokens.all(this.sql).stream().anyMatch((token) -> token.name().equalsIgnoreCase(column))
+				|| selects()
+					.anyMatch((select) -> shared(select).anyMatch(column::equalsIgnoreCase) || showsColumns(select)
+							&& select.items().stream().anyMatch((item) -> item.expression() == null));
 	}
 
 	private static String alias(Query.Source source) {
