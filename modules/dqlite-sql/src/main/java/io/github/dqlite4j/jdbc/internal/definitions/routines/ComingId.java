@@ -1,11 +1,13 @@
 package io.github.dqlite4j.jdbc.internal.definitions.routines;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code NEW.id} before an insert, where SQLite has -1 for an ID that it will generate. A
@@ -27,36 +29,42 @@ record ComingId(String table, String column) {
 	}
 
 	/**
-	 * Count where a condition tests the ID for NULL, or compares it with a column, with 0
-	 * or with a negative number.
+	 * Count where a condition tests the ID for NULL or equality, or compares it with the
+	 * key of another row or with 0. A positive number could be the ID.
 	 */
 	long harmlessUses(Expression condition) {
 		return condition.walk().stream().mapToLong((part) -> switch (part) {
 			case Expression.Unary test when test.operator().equals("ISNULL") && isId(test.operand()) -> 1;
-			case Expression.Binary test when test.isComparison()
-					&& (isId(test.left()) && isOlder(test.right()) || isId(test.right()) && isOlder(test.left())) ->
-				1;
+			case Expression.Binary test when test.isComparison() ->
+				harmlessUses(Expression.operands(test), test.operator().matches("[<>]=?"));
+			case Expression.In list -> harmlessUses(Expression.operands(list), false) + harmlessUses(list.query());
 			case Expression.Subquery inner -> harmlessUses(inner.query());
-			case Expression.In list when list.query() instanceof Query query -> harmlessUses(query);
+			case Expression.Call call when call.filter() instanceof Expression filter -> harmlessUses(filter);
 			default -> 0;
 		}).sum();
 	}
 
-	private long harmlessUses(Query query) {
+	private long harmlessUses(List<Expression> operands, boolean orders) {
+		List<Expression> others = operands.stream().filter((operand) -> !isId(operand)).map(Expression::bare).toList();
+		return others.stream()
+			.allMatch((other) -> other.place().text().matches("(?i)0|-\\d++|NULL")
+					|| (orders ? other instanceof Expression.Name name && name.name().equalsIgnoreCase(this.column)
+							: !(other instanceof Expression.Literal))) ? operands.size() - others.size() : 0;
+	}
+
+	private long harmlessUses(@Nullable Query query) {
+		if (query == null) {
+			return 0;
+		}
 		long uses = query.with().stream().mapToLong((table) -> harmlessUses(table.query())).sum();
 		for (Query.Part part : query.parts()) {
 			if (part instanceof Query.Select select) {
-				uses += Stream
-					.concat(Stream.of(select.where(), select.having()).filter(Objects::nonNull),
-							select.from().conditions().stream())
-					.mapToLong(this::harmlessUses)
-					.sum();
-				uses += select.from()
-					.tables()
-					.map(Query.Source::query)
-					.filter(Objects::nonNull)
-					.mapToLong(this::harmlessUses)
-					.sum();
+				List<@Nullable Expression> clauses = new ArrayList<>(select.from().conditions());
+				clauses.add(select.where());
+				clauses.add(select.having());
+				select.items().forEach((item) -> clauses.add(item.expression()));
+				uses += clauses.stream().filter(Objects::nonNull).mapToLong(this::harmlessUses).sum();
+				uses += select.from().tables().mapToLong((source) -> harmlessUses(source.query())).sum();
 			}
 		}
 		return uses;
@@ -70,10 +78,6 @@ record ComingId(String table, String column) {
 				call.name().equals("COALESCE") && call.arguments().stream().limit(1).anyMatch(this::isId);
 			default -> false;
 		};
-	}
-
-	private static boolean isOlder(Expression operand) {
-		return operand.bare() instanceof Expression.Name || operand.bare().place().text().matches("(?i)0|-\\d++|NULL");
 	}
 
 }

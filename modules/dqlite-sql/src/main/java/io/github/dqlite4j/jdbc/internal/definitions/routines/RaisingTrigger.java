@@ -237,7 +237,7 @@ final class RaisingTrigger {
 				else if (id != null) {
 					if (condition != null && ++usesOfId > id.harmlessUses(condition)) {
 						throw refused(sql, field.text()
-								+ " is not generated yet: only compare it with a column, or use AFTER INSERT");
+								+ " is not generated yet: only test whether it equals a column, or use AFTER INSERT");
 					}
 					text.put(field, id.sql(field.text()));
 				}
