@@ -268,7 +268,8 @@ final class Retranslation {
 		for (SchemaObject trigger : this.alteration.catalog().all("trigger")) {
 			String written = this.triggers.get(trigger.name());
 			String sql = (written != null) ? StoredRounding.following(trigger.sql(), this.session.translate(written))
-					: relabeled("trigger " + trigger.name(), trigger.sql());
+					: ColumnChange.mentions(trigger.sql(), this.alteration.name())
+							? relabeled("trigger " + trigger.name(), trigger.sql()) : trigger.sql();
 			if (!Table.signature(sql).equals(Table.signature(trigger.sql()))) {
 				requireSameRounding("trigger " + trigger.name(), trigger.sql(), sql);
 				tables.add(trigger.table());

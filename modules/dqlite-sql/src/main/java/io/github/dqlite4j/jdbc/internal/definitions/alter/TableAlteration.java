@@ -475,11 +475,12 @@ public final class TableAlteration {
 			session().execute(statement);
 		}
 		translated.after().forEach((statement) -> afterwards((steps) -> steps.execute(statement)));
+		// what is stored has the order of its enums already, or compares their texts
 		List<Table.Column> others = draft().columns()
 			.stream()
 			.filter((column) -> column != replaced)
-			.map((column) -> new Table.Column(name(), column.name(), TypeConversion.plainType(column), column.labels(),
-					EnumColumn.name(column.type())))
+			.map((column) -> new Table.Column(name(), column.name(), TypeConversion.plainType(column),
+					isNew ? column.labels() : List.of(), isNew ? EnumColumn.name(column.type()) : null))
 			.toList();
 		return TableDefinition.Item.parse(session()
 			.translate(TableDefinition.of(name(), TableDefinition.Item.parse(translated.sql())), others, isNew));

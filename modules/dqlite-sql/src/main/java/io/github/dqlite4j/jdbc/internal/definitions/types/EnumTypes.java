@@ -24,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,7 +188,10 @@ public final class EnumTypes {
 			boolean names = object.type().equals("table") ? EnumColumn.isNamedIn(TableDefinition.parse(sql), label)
 					: sql.contains(literal);
 			if (names && !SortIndexes.isSortIndex(object)
-					&& (object.type().equals("view") || object.table().equalsIgnoreCase(use.tableName()))) {
+					&& (object.type().equals("view") || object.table().equalsIgnoreCase(use.tableName())
+							|| object.type().equals("trigger") && SqlTokens.all(sql)
+								.stream()
+								.anyMatch((token) -> token.name().equalsIgnoreCase(use.tableName())))) {
 				throw Refusals.unsupported(
 						"Renaming the label " + literal + ", which the " + object.type() + " " + object.name()
 								+ " names,",

@@ -21,6 +21,7 @@ import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.PrefixRanges;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -212,7 +213,8 @@ public final class Predicates {
 	private void putBesideQuery(Splice text, List<Expression> fields) throws SQLException {
 		for (Expression field : fields) {
 			Value value = this.expressions.of(field);
-			if (value.labels() != null) {
+			EnumOrder order = value.labels();
+			if (order != null && !order.labels().equals(order.labels().stream().sorted().toList())) {
 				throw Unsupported.of("Comparing a row that has an enum with a query", "Compare its columns one by one");
 			}
 			text.put(field, this.textOrder.apply(this.textOrder.collation(List.of(field), List.of(value)),

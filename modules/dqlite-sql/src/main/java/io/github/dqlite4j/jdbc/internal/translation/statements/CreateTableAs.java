@@ -98,6 +98,19 @@ public record CreateTableAs(String schema, String name, List<Map.Entry<String, S
 	}
 
 	/**
+	 * Return the name of the enum from whose columns an expression picks its value.
+	 */
+	private static String enumIn(Context context, @Nullable Expression node, EnumOrder order) {
+		for (Expression part : (node != null) ? node.walk() : List.<Expression>of()) {
+			Table.Column column = context.analysis().of(part).column();
+			if (column != null && column.enumName() != null && column.labels().equals(order.labels())) {
+				return column.enumName();
+			}
+		}
+		return "of a copy";
+	}
+
+	/**
 	 * Return the type of a result.
 	 * @param alone whether no other part of a UNION has values for it
 	 */
@@ -116,9 +129,8 @@ public record CreateTableAs(String schema, String name, List<Map.Entry<String, S
 		}
 		EnumOrder order = EnumOrder.forSorting(value);
 		if (column == null && order != null) {
-			return new StoredType(
-					EnumColumn.type((cast != null) ? TypeName.parse(cast).words().getLast().name() : "of a copy"),
-					order.labels(), "");
+			String name = (cast != null) ? TypeName.parse(cast).words().getLast().name() : enumIn(context, node, order);
+			return new StoredType(EnumColumn.type(name), order.labels(), "");
 		}
 		SqlType type = SqlType.declared(declared);
 		if (value.is(Kind.INTEGER)) {
