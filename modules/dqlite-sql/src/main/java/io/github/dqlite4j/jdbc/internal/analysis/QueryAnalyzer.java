@@ -129,7 +129,14 @@ final class QueryAnalyzer {
 	private void assign(List<Statement.Assignment> assignments, RowType target, Namespace names) throws SQLException {
 		requireOnce(assignments.stream().flatMap((each) -> each.columns().stream()).toList(), SqlState.SYNTAX_ERROR);
 		for (Statement.Assignment assignment : assignments) {
-			this.expressions.analyze(assignment.value(), names);
+			Facts value = this.expressions.analyze(assignment.value(), names);
+			if (value.has(Facts.Trait.AGGREGATE) || value.has(Facts.Trait.WINDOW)) {
+				// with FROM, the engine would calculate it over all joined rows
+				this.analysis.refuse(SqlErrors.syntax(
+						"The value for " + String.join(", ", assignment.columns())
+								+ " has an aggregate or a window. Calculate it in a subquery",
+						value.has(Facts.Trait.WINDOW) ? SqlState.WINDOWING_ERROR : SqlState.GROUPING_ERROR));
+			}
 			this.analysis.types().assignment(assignment, target.table());
 		}
 	}
@@ -229,7 +236,7 @@ final class QueryAnalyzer {
 		List<Expression> visited = this.expressions.visited();
 		int firstOfOrder = visited.size();
 		for (Expression term : order) {
-			if (!bindToSelected(term, select, names)) {
+			if (!bindToSelected(term, select, names) && !bindBesideAlias(term, select, names)) {
 				term(term, select, row, names, true);
 			}
 			this.analysis.ranges().key("Sorting by", term);
@@ -329,6 +336,27 @@ final class QueryAnalyzer {
 			throw JoinedTables.ambiguousLabel(name);
 		}
 		return null;
+	}
+
+	/**
+	 * Bind a name in ORDER BY to its column if an alias differs from it only in case, as
+	 * {@code "Name"} does from {@code name}. The engine would take the alias.
+	 * @return whether the term is such a name
+	 */
+	private boolean bindBesideAlias(Expression term, Query.Select select, Namespace names) throws SQLException {
+		if (term instanceof Expression.Name name && name.qualifier() == null && names.alias(name.name()) != null
+				&& this.analysis.environment().hasPostgresRules()
+				&& select.items()
+					.stream()
+					.noneMatch((item) -> item.name() != null && item.expression() != null
+							&& ColumnLabels.of(item).equals(ColumnLabels.of(name)))
+				&& names.tables().candidates(name) instanceof List<Binding.Column> found && found.size() == 1
+				&& !found.getFirst().table().name().isEmpty()) {
+			this.analysis.bind(term, found.getFirst().withTable(true));
+			this.analysis.put(term, found.getFirst().facts());
+			return true;
+		}
+		return false;
 	}
 
 	/**

@@ -117,6 +117,9 @@ public final class TypeConversion {
 	 */
 	public static String value(ColumnDraft old, String newType) {
 		String name = Quoting.identifier(old.name());
+		if (PADDED.contains(listed(old.type())) && isText(newType) && !PADDED.contains(listed(newType))) {
+			return "rtrim(" + name + ")";
+		}
 		return (isText(newType) && !isText(old.type())) ? "CAST(" + name + " AS TEXT)" : name;
 	}
 

@@ -10,6 +10,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -200,18 +201,20 @@ public final class Casts {
 
 	/**
 	 * Return the operand of a cast to a boolean. SQLite alone would read {@code 'true'}
-	 * as 0, so for another engine {@code word} becomes
+	 * as 0, so for another engine or a definition {@code word} becomes
 	 * {@code CASE lower(trim(word, …)) WHEN 'true' THEN 1 … END}.
 	 */
 	private static String truth(Context context, Value value, SqlType type) throws SQLException {
 		String stored = Coercions.stored(context, value, type, CAST);
-		if (!context.isForOtherEngine() || value.known() != null || value.is(Kind.BOOLEAN)) {
+		boolean isStored = value.is(Kind.TEXT) && !context.isRepeated() && (context.failsClosed()
+				|| context.target().use() == Target.Use.INDEX && !context.target().keepsSqliteRules());
+		if (!context.isForOtherEngine() && !isStored || value.known() != null || value.is(Kind.BOOLEAN)) {
 			return stored;
 		}
 		StringBuilder sql = new StringBuilder("CASE lower(trim(" + stored + ", char(9, 10, 11, 12, 13, 32)))");
 		Conversions.TRUE_WORDS.forEach((word) -> sql.append(" WHEN '" + word + "' THEN 1"));
 		Conversions.FALSE_WORDS.forEach((word) -> sql.append(" WHEN '" + word + "' THEN 0"));
-		String invalid = !context.hasPostgresRules() ? stored : context.backend()
+		String invalid = (!context.hasPostgresRules() && !isStored) ? stored : context.backend()
 			.failure(SqlState.INVALID_TEXT_REPRESENTATION, "A value of the cast is not a boolean: use true or false");
 		return sql + " ELSE iif((" + stored + ") IS NULL, NULL, " + invalid + ") END";
 	}

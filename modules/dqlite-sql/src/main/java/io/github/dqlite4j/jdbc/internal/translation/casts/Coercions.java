@@ -101,8 +101,11 @@ public final class Coercions {
 					(value.is(Kind.DECIMAL) || isJsonText(context, value) && !type.copied())
 							? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql() : value.sql(),
 					"integer", mayHaveOverflowed(value, type) ? Conversions.EXACT : type.size(), refusing);
-			case TEXT -> (type.size() > 0) ? checked(context, Texts.stored(context, value), "text", type.size(), name)
-					: Texts.stored(context, value);
+			case TEXT -> {
+				String text = (value.is(Form.STORED) && !context.isDefinition()) ? Texts.concatenated(context, value)
+						: Texts.stored(context, value);
+				yield (type.size() > 0) ? checked(context, text, "text", type.size(), name) : text;
+			}
 			case DATE, TIME, TIMESTAMP, INSTANT -> time(context, value, type, name, false);
 			case BOOLEAN, UUID -> (value.kind() == type.kind() && !value.type().copied()) ? value.sql()
 					: converted(context, DecimalSql.number(context, value), type, -1, name);

@@ -460,15 +460,7 @@ public final class Expressions {
 		TranslatedQuery rows = TranslatedQuery.of(this.context, subquery.query(), this.scope);
 		boolean single = rows.relation().complete() && rows.relation().columns().size() == 1;
 		String sql = rows.write((index, value) -> single ? value.sql() : DecimalSql.number(this.context, value));
-		if (single && !subquery.exists() && (this.context.checksOnNode() || this.context.isForOtherEngine())
-				&& rows.mayBeSeveral()) {
-			this.context.findings().note(Feature.SINGLE_ROW);
-			sql = "WITH dqlite_rows(dqlite_value) AS (" + sql + ") SELECT CASE WHEN count(*) > 1 THEN "
-					+ this.context.backend()
-						.failure("21000",
-								"A subquery that is used as a value has more than one row. Narrow it, or add LIMIT 1")
-					+ " ELSE dqlite_value END FROM (SELECT dqlite_value FROM dqlite_rows LIMIT 2)";
-		}
+		sql = subquery.exists() ? sql : rows.asOneRow(sql);
 		if (!single && !subquery.exists() && ArrayValues.occurIn(rows.firstValues())) {
 			throw ArrayValues.refusal("A row with an array as a value");
 		}

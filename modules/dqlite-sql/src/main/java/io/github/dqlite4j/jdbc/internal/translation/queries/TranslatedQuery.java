@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -491,7 +492,27 @@ public final class TranslatedQuery {
 		return this.parts.size() == 1;
 	}
 
-	boolean mayBeSeveral() {
+	/**
+	 * Return the SQL of this query so that it fails at a second row, of which the engine
+	 * would take no notice.
+	 */
+	public String asOneRow(String sql) {
+		if (!relation().complete() || !this.context.checksOnNode() && !this.context.isForOtherEngine()
+				|| !mayBeSeveral()) {
+			return sql;
+		}
+		this.context.findings().note(Feature.SINGLE_ROW);
+		String others = IntStream.range(1, relation().columns().size())
+			.mapToObj((i) -> ", dqlite_value" + i)
+			.collect(Collectors.joining());
+		String failure = this.context.backend()
+			.failure("21000", "A subquery that is used as a value has more than one row. Narrow it, or add LIMIT 1");
+		return "WITH dqlite_rows(dqlite_value" + others + ") AS (" + sql + ") SELECT CASE WHEN count(*) > 1 THEN "
+				+ failure + " ELSE dqlite_value END" + others + " FROM (SELECT dqlite_value" + others
+				+ " FROM dqlite_rows LIMIT 2)";
+	}
+
+	private boolean mayBeSeveral() {
 		if (this.query.limit().size() == 1 && this.query.limit().get(0).place().text().equals("1")) {
 			return false;
 		}

@@ -127,8 +127,10 @@ public final class StoredSql {
 		}
 		boolean rounds = column != null && column.type().kind() == SqlType.Kind.INTEGER
 				&& value.is(SqlType.Kind.DECIMAL);
-		String translated = (column != null && (column.type().kind() == SqlType.Kind.DECIMAL || rounds)
-				&& (value.is(SqlType.Kind.DECIMAL) || column.type().isWide()))
+		boolean prints = column != null && column.type().kind() == SqlType.Kind.TEXT
+				&& (value.is(Value.Form.JSON_PART) || value.is(SqlType.Kind.BOOLEAN));
+		String translated = (column != null && (prints || (column.type().kind() == SqlType.Kind.DECIMAL || rounds)
+				&& (value.is(SqlType.Kind.DECIMAL) || column.type().isWide())))
 						? ArrayValues.stored(context, value, column.type(), column.fullName()) : value.sql();
 		note(context, written.place());
 		CaseFolding.warnOfGuards(translated);

@@ -261,11 +261,11 @@ public final class Assignments {
 				}
 			}
 			else if (assignment.value() instanceof Expression.Subquery subquery) {
+				TranslatedQuery rows = TranslatedQuery.of(this.context, subquery.query(), scope);
 				text.put(subquery.query().place(),
-						TranslatedQuery.of(this.context, subquery.query(), scope)
-							.write((index, value) -> sql(
-									(index >= 0 && index < names.size()) ? column(names.get(index)) : null, value,
-									subquery.query(), index)));
+						rows.asOneRow(rows.write((index, value) -> sql(
+								(index >= 0 && index < names.size()) ? column(names.get(index)) : null, value,
+								subquery.query(), index))));
 			}
 			else {
 				expressions.put(text, assignment.value());

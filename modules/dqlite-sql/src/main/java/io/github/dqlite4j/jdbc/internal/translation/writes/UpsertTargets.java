@@ -16,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
@@ -79,6 +80,10 @@ public final class UpsertTargets {
 					Stream.concat(Stream.of(condition), Stream.ofNullable(stored)).toList());
 			if (implied != null) {
 				text.put(condition, implied.place().text());
+			}
+			else if (stored != null && DialectCalls.occurIn(condition.place().text())) {
+				// the engine then misses the index, and not a function
+				text.put(condition, stored.place().text());
 			}
 		}
 	}
