@@ -140,7 +140,8 @@ class DerivedQueryTests {
 
 	@Test
 	void examplesAndCriteria() {
-		Example<Customer> example = Example.of(Customer.of("ADA", 36), ExampleMatcher.matchingAll().withIgnoreCase());
+		Example<Customer> example = Example.of(Customer.of("ADA", 36),
+				ExampleMatcher.matchingAll().withIgnoreCase("name"));
 		assertThat(names(this.customers.findAll(example))).containsExactly("Ada");
 		Criteria criteria = Criteria.where("age").greaterThan(30).and(Criteria.where("name").notLike("C%"));
 		assertThat(names(this.template.findAll(Query.query(criteria), Customer.class))).containsExactly("Ada");
