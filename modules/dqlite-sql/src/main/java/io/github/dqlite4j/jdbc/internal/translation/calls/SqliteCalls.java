@@ -303,7 +303,9 @@ public final class SqliteCalls {
 		// nullif(qty, 0.0) has the wider type, so a division by it keeps the fraction
 		boolean widens = value.is(Kind.INTEGER)
 				&& (this.type.kind() == Kind.DECIMAL || this.type.kind() == Kind.DOUBLE);
-		return (widens ? heldAsInteger("") : value).picked(forms.get(0).equals(value.sql()) ? write(forms)
+		// only the operator lets a column make a number of a text
+		boolean quoted = !this.context.isDefinition() && value.isNumber() && this.arguments.get(1).is(Kind.TEXT);
+		return (widens ? heldAsInteger("") : value).picked((forms.get(0).equals(value.sql()) && !quoted) ? write(forms)
 				: "CASE WHEN (" + forms.get(0) + ") = (" + forms.get(1) + ") THEN NULL ELSE " + value.sql() + " END");
 	}
 
