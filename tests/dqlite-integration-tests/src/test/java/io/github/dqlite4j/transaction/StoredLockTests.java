@@ -108,6 +108,7 @@ class StoredLockTests {
 	}
 
 	@Test
+	@DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 	void viewLocksOnlyItsRowsAfterARename() throws Exception {
 		Sql.execute(this.owner, NEXT_SEAT, "alter table seat rename column taken to sold",
 				"alter table seat rename to place");
