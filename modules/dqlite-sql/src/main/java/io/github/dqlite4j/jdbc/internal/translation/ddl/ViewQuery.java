@@ -28,7 +28,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -285,8 +284,9 @@ final class ViewQuery {
 	 * A column that the view does not use can still be dropped.
 	 */
 	private boolean mayUse(String column) {
-		return names().stream().anyMatch((name) -> this.analysis.binding(name) == Binding.Unresolved.WHOLE_ROW)
-				|| SqlTokens.all(this.sql).stream().anyMatch((token) -> token.name().equalsIgnoreCase(column))
+		return names().stream()
+			.anyMatch((name) -> name.name().equalsIgnoreCase(column)
+					|| this.analysis.binding(name) == Binding.Unresolved.WHOLE_ROW)
 				|| selects()
 					.anyMatch((select) -> shared(select).anyMatch(column::equalsIgnoreCase) || showsColumns(select)
 							&& select.items().stream().anyMatch((item) -> item.expression() == null));
