@@ -118,7 +118,8 @@ public final class TypeConversion {
 	public static String value(ColumnDraft old, String newType) {
 		String name = Quoting.identifier(old.name());
 		if (PADDED.contains(listed(old.type())) && isText(newType) && !PADDED.contains(listed(newType))) {
-			return "rtrim(" + name + ")";
+			// the column may also hold bytes
+			return "CASE WHEN typeof(%1$s) = 'text' THEN rtrim(%1$s) ELSE %1$s END".formatted(name);
 		}
 		return (isText(newType) && !isText(old.type())) ? "CAST(" + name + " AS TEXT)" : name;
 	}
