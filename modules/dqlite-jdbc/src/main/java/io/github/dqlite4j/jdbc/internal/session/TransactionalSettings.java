@@ -57,9 +57,8 @@ public final class TransactionalSettings {
 		if (!committed) {
 			undoFrom(0);
 		}
-		while (!this.changes.isEmpty()) {
-			this.changes.removeLast().setting().endLocal();
-		}
+		endLocal();
+		this.changes.clear();
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
@@ -24,7 +25,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -189,9 +189,7 @@ public final class EnumTypes {
 					: sql.contains(literal);
 			if (names && !SortIndexes.isSortIndex(object)
 					&& (object.type().equals("view") || object.table().equalsIgnoreCase(use.tableName())
-							|| object.type().equals("trigger") && SqlTokens.all(sql)
-								.stream()
-								.anyMatch((token) -> token.name().equalsIgnoreCase(use.tableName())))) {
+							|| object.type().equals("trigger") && ColumnChange.mentions(sql, use.tableName()))) {
 				throw Refusals.unsupported(
 						"Renaming the label " + literal + ", which the " + object.type() + " " + object.name()
 								+ " names,",
