@@ -91,6 +91,14 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	}
 
 	/**
+	 * Return whether stored SQL may decide which rows a table accepts: that which
+	 * {@link #failsClosed}, and a new index.
+	 */
+	public boolean decidesOnRows() {
+		return failsClosed() || this.use == Use.INDEX && !this.keepsSqliteRules;
+	}
+
+	/**
 	 * Return whether this is a CHECK or a generated column, which can have no subquery.
 	 */
 	public boolean isInTable() {

@@ -10,7 +10,6 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
-import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -206,8 +205,7 @@ public final class Casts {
 	 */
 	private static String truth(Context context, Value value, SqlType type) throws SQLException {
 		String stored = Coercions.stored(context, value, type, CAST);
-		boolean isStored = value.is(Kind.TEXT) && !context.isRepeated() && (context.failsClosed()
-				|| context.target().use() == Target.Use.INDEX && !context.target().keepsSqliteRules());
+		boolean isStored = value.is(Kind.TEXT) && !context.isRepeated() && context.target().decidesOnRows();
 		if (!context.isForOtherEngine() && !isStored || value.known() != null || value.is(Kind.BOOLEAN)) {
 			return stored;
 		}

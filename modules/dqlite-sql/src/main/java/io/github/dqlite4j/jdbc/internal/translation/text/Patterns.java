@@ -71,7 +71,7 @@ public final class Patterns {
 					+ context.derive(pattern, (text) -> LikePatterns.glob(TypedText.plain(text).toString(), given))
 					+ ")";
 		}
-		if (context.failsClosed()) {
+		if (context.target().decidesOnRows()) {
 			if (character instanceof String given && PLAIN_ESCAPE.matcher(given).matches()) {
 				return start + " GLOB " + glob(pattern.sql(), given) + ")";
 			}
