@@ -34,6 +34,7 @@ import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
 import io.github.dqlite4j.tool.cli.internal.ScriptFile;
+import io.github.dqlite4j.tool.internal.findings.Finding;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteJDBCLoader;

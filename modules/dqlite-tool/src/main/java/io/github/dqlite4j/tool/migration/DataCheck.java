@@ -20,6 +20,7 @@ import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.tool.cli.Progress;
+import io.github.dqlite4j.tool.internal.findings.Finding;
 import org.sqlite.SQLiteErrorCode;
 
 /**
@@ -63,12 +64,13 @@ final class DataCheck {
 			this.tables++;
 			findings.addAll(check.findings());
 			for (String notice : new Table(table.getValue(), attached).spellingUses().comparedTexts()) {
-				findings.add(Finding.dialect(table.getKey(), notice));
+				findings.add(dialect(table.getKey(), notice));
 			}
 		}
 		Catalog catalog = new StoredCatalog(this.connection);
 		for (Map.Entry<String, String> view : definitions("view").entrySet()) {
-			Finding finding = Finding.view(view.getKey());
+			Finding finding = new Finding("view", view.getKey(), null,
+					(count) -> "the view has " + Finding.counted(count, "string") + " in double quotes");
 			for (SqlToken string : doubleQuotedStrings(view.getValue())) {
 				if (finding.occurs(this.examples)) {
 					finding.add(Map.of(), string.name(), "No column has the name " + Finding.show(string.name())
@@ -80,10 +82,22 @@ final class DataCheck {
 			}
 			String notice = UnmarkedViews.notice(view.getKey(), catalog);
 			if (notice != null) {
-				findings.add(Finding.dialect(view.getKey(), notice));
+				findings.add(dialect(view.getKey(), notice));
 			}
 		}
 		return findings;
+	}
+
+	/**
+	 * Return the problem of a view, or of a table's stored SQL, that may have been
+	 * written for the rules of SQLite.
+	 * @param notice the reason and the remedy
+	 */
+	private static Finding dialect(String name, String notice) {
+		Finding finding = new Finding("dialect", name, null, (count) -> "a definition depends on the dialect");
+		finding.occurs(1);
+		finding.add(Map.of(), name, notice);
+		return finding;
 	}
 
 	boolean isEmpty() {

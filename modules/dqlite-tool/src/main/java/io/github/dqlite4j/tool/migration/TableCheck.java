@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +20,8 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
+import io.github.dqlite4j.tool.internal.findings.Finding;
+import io.github.dqlite4j.tool.internal.findings.Respelling;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,7 +156,10 @@ final class TableCheck {
 			}
 			catch (SQLException ex) {
 				Finding finding = this.refused.computeIfAbsent(String.valueOf(ex.getSQLState()),
-						(state) -> Finding.refused(this.column, state));
+						(state) -> finding("refused", (count) -> "invalid value in " + Finding.counted(count, "row")
+								+ " (SQLState " + state + ")")
+							.withState(state)
+							.withAdvice("Correct the values, or change the column"));
 				if (finding.occurs(TableCheck.this.examples)) {
 					finding.add(key(row), value, String.valueOf(ex.getMessage()));
 				}
@@ -169,7 +175,8 @@ final class TableCheck {
 				return;
 			}
 			if (this.misspelt == null) {
-				this.misspelt = Finding.spelling(this.column, rule.repair(this.column));
+				this.misspelt = finding("spelling", (count) -> "queries may miss " + Finding.counted(count, "row"))
+					.withRepair("Repair", rule.repair(this.column));
 			}
 			if (this.misspelt.occurs(TableCheck.this.examples)) {
 				this.misspelt.add(key(row), value,
@@ -177,8 +184,22 @@ final class TableCheck {
 			}
 		}
 
+		private Finding finding(String kind, LongFunction<String> summary) {
+			return new Finding(kind, this.column.table(), this.column.name(), summary);
+		}
+
+		/**
+		 * Return the note on a decimal column that holds fewer digits than it declares.
+		 * It counts no problem, because all its rows are right.
+		 */
+		private Finding narrow() {
+			return finding("narrow", (count) -> "keeps only 15 digits, and refuses longer values such as an average")
+				.withRepair("Widen it", "ALTER TABLE " + Quoting.name(this.column.table()) + " ALTER COLUMN "
+						+ Quoting.name(this.column.name()) + " TYPE " + this.column.declaredType());
+		}
+
 		Stream<Finding> findings() {
-			Finding narrow = WideDecimals.isNarrow(this.column.declaredType()) ? Finding.narrow(this.column) : null;
+			Finding narrow = WideDecimals.isNarrow(this.column.declaredType()) ? narrow() : null;
 			return Stream.concat(this.refused.values().stream(),
 					Stream.concat(Stream.ofNullable(this.misspelt), Stream.ofNullable(narrow)));
 		}

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.tool.migration;
+package io.github.dqlite4j.tool.internal.findings;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the values of a column that an earlier release stored in another spelling than a
  * parameter has today, and writes the UPDATE that changes exactly these.
  */
-sealed interface Respelling {
+public sealed interface Respelling {
 
 	/**
 	 * Return the rule for a column, or {@code null} if its type has only one spelling.
@@ -54,6 +54,17 @@ sealed interface Respelling {
 	 */
 	String condition(String column);
 
+	/**
+	 * Return the SQL that tells whether there is a {@link #replacement} that keeps all
+	 * that the value says, or {@code null} if there never is.
+	 */
+	default @Nullable String conditionWithoutLoss(String column) {
+		return null;
+	}
+
+	/**
+	 * Return the statement that replaces the values.
+	 */
 	default String repair(Table.Column column) {
 		String name = Quoting.name(column.name());
 		return SqlParser.verbatim("UPDATE " + Quoting.name(column.table()) + " SET " + name + " = "
@@ -101,6 +112,20 @@ sealed interface Respelling {
 			return "typeof(" + column + ") = 'text' AND "
 					+ (this.exact ? replacementSql(column) + " <> " + column + " COLLATE BINARY"
 							: "instr(" + replacementSql(column) + ", " + column + ") <> 1");
+		}
+
+		/**
+		 * A date would lose its time of day, and a local time its offset.
+		 */
+		@Override
+		public String conditionWithoutLoss(String column) {
+			String asTimestamp = "dqlite_convert(%s, 'timestamp', -1, NULL)";
+			return condition(column) + switch (this.kind) {
+				case DATE ->
+					" AND " + asTimestamp.formatted(column) + " = " + asTimestamp.formatted(replacementSql(column));
+				case TIME, TIMESTAMP -> " AND " + column + " NOT GLOB '*:*[-+]*'";
+				default -> "";
+			};
 		}
 
 	}
@@ -196,6 +221,11 @@ sealed interface Respelling {
 		@Override
 		public String condition(String column) {
 			return "typeof(" + column + ") = 'text' AND " + replacementSql(column) + " IS NOT NULL";
+		}
+
+		@Override
+		public String conditionWithoutLoss(String column) {
+			return condition(column);
 		}
 
 	}
