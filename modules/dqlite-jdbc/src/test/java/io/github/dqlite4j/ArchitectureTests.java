@@ -81,7 +81,7 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.deletes", "jdbc.internal.syntax jdbc.internal.text jdbc.sql"),
 			Map.entry("jdbc.internal.execution",
 					"client client.internal client.net jdbc.internal.deletes jdbc.internal.replay jdbc.internal.replay.failover jdbc.internal.session "
-							+ "jdbc.internal.transaction jdbc.internal.translation jdbc.sql jdbc.type protocol"),
+							+ "jdbc.internal.schema jdbc.internal.transaction jdbc.internal.translation jdbc.sql jdbc.type protocol"),
 			Map.entry("jdbc.internal.identity",
 					"client client.net jdbc.internal.execution jdbc.internal.replay jdbc.internal.schema "
 							+ "jdbc.internal.syntax jdbc.internal.text jdbc.internal.transaction jdbc.sql jdbc.type protocol"),

@@ -57,6 +57,9 @@ final class ClientConnection {
 
 	private static final int SECOND_FUNCTIONS = 16;
 
+	/** Two bits: this node has the forms, and so has every member. */
+	private static final int FORMS = 128 | 256;
+
 	/** The word of a request for the leader that asks for the cluster too. */
 	private static final int LEADER_AND_CLUSTER = 107;
 
@@ -191,7 +194,7 @@ final class ClientConnection {
 				// there is no limit on idle time to be exempt from
 				request.getLong();
 				this.client.introduce(name, request.hasMore() ? request.getLong() : -1);
-				this.response.putLong(FUNCTIONS_AND_MARKS | RESERVATIONS | SECOND_FUNCTIONS).send(8);
+				this.response.putLong(FUNCTIONS_AND_MARKS | RESERVATIONS | SECOND_FUNCTIONS | FORMS).send(8);
 			}
 			case 106 -> sendDatabases();
 			case 105 ->

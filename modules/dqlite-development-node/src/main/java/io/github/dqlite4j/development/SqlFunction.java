@@ -1,7 +1,6 @@
 package io.github.dqlite4j.development;
 
 import java.math.BigDecimal;
-import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.util.Objects;
 
@@ -40,12 +39,12 @@ final class SqlFunction extends Function {
 		try {
 			answer(this.body.call(this));
 		}
-		catch (SQLDataException ex) {
+		catch (SQLException ex) {
 			error(message(ex));
 		}
 	}
 
-	static String message(SQLDataException ex) {
+	static String message(SQLException ex) {
 		return "[" + ex.getSQLState() + "] " + ex.getMessage();
 	}
 
@@ -81,6 +80,14 @@ final class SqlFunction extends Function {
 
 	@Nullable Object valueOrNull(int index) throws SQLException {
 		return (value_type(index) != Codes.SQLITE_NULL) ? value(index) : null;
+	}
+
+	@Nullable Object[] values(int count) throws SQLException {
+		@Nullable Object[] values = new Object[count];
+		for (int i = 0; i < count; i++) {
+			values[i] = valueOrNull(i);
+		}
+		return values;
 	}
 
 	long bigint(int index) throws SQLException {

@@ -10,12 +10,19 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+import org.sqlite.Collation;
+import org.sqlite.Function;
+import org.sqlite.SQLiteConnection;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.RegexMatcher;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.internal.values.Distributions;
+import io.github.dqlite4j.jdbc.internal.values.JavaFunction;
+import io.github.dqlite4j.jdbc.internal.values.JavaFunctions;
 import io.github.dqlite4j.jdbc.internal.values.JsonContainment;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 import io.github.dqlite4j.jdbc.internal.values.Spellings;
@@ -25,10 +32,6 @@ import io.github.dqlite4j.jdbc.internal.values.Words;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.jdbc.type.TemporalText;
-import org.jspecify.annotations.Nullable;
-import org.sqlite.Collation;
-import org.sqlite.Function;
-import org.sqlite.SQLiteConnection;
 
 /**
  * The SQL functions of a connection with which the driver gets PostgreSQL's answers. They
@@ -39,7 +42,10 @@ final class SqlFunctions {
 	/** SQLITE_DIRECTONLY, which keeps a function out of stored schemas. */
 	private static final int DIRECT_ONLY = 0x80000;
 
-	private static final int FLAGS = DIRECT_ONLY | Function.FLAG_DETERMINISTIC;
+	/** SQLITE_INNOCUOUS, which admits a function to a schema that is not trusted. */
+	private static final int INNOCUOUS = 0x200000;
+
+	private static final int FLAGS = INNOCUOUS | Function.FLAG_DETERMINISTIC;
 
 	private final SQLiteConnection connection;
 
@@ -52,7 +58,8 @@ final class SqlFunctions {
 		addTexts();
 		addLocks();
 		Function.create(connection, "dqlite_convert", new SqlFunction(3, new ConvertFunction(connection)), 4, FLAGS);
-		add("now", 0, (x) -> now());
+		Function.create(connection, "dqlite_now", new SqlFunction(0, (x) -> now()), 0,
+				DIRECT_ONLY | Function.FLAG_DETERMINISTIC);
 		add("shift", 3, (x) -> Zones.shift(x.value(0), x.value(1), x.text(2)));
 		add("microseconds", 2, (x) -> TimeArithmetic.of(x.value(0), x.text(1)).microseconds());
 		Function.create(connection, "dqlite_add_interval",
@@ -61,7 +68,11 @@ final class SqlFunctions {
 				6, FLAGS);
 		Function.create(connection, "dqlite_fail", new SqlFunction(0, (x) -> {
 			throw SqlExceptions.data(x.text(1), x.text(0));
-		}), 2, DIRECT_ONLY);
+		}), 2, FLAGS);
+		for (JavaFunction function : JavaFunctions.all()) {
+			Function.create(connection, function.name(),
+					new SqlFunction(0, (x) -> function.call(x.values(function.arity()))), function.arity(), FLAGS);
+		}
 	}
 
 	private void addDecimals() throws SQLException {
@@ -135,6 +146,7 @@ final class SqlFunctions {
 		add("sha256", 1, (x) -> Digests.sha256((x.value(0) instanceof byte[] bytes) ? bytes : x.text(0)));
 		addCollation("unicode", UnicodeCollation::compare);
 		addCollation("unicode_nocase", UnicodeCollation::compareIgnoringCase);
+		addCollation("citext", (a, b) -> UnicodeCollation.compare(Cases.lower(a), Cases.lower(b)));
 	}
 
 	/**

@@ -63,12 +63,15 @@ public final class Session implements Closeable {
 
 	private final SessionOpening.Outcome offered;
 
+	private boolean allHaveForms;
+
 	private long token;
 
 	private LockMode lockMode = LockMode.WHOLE;
 
 	Session(Cluster cluster, NodeConnection connection, Introduction introduction, SessionOpening.Outcome offered) {
 		this.offered = offered;
+		this.allHaveForms = offered.allHaveForms();
 		this.cluster = cluster;
 		this.connection = connection;
 		this.introduction = introduction;
@@ -89,6 +92,26 @@ public final class Session implements Closeable {
 	 */
 	public boolean hasFunctions() {
 		return this.offered.hasFunctions();
+	}
+
+	/**
+	 * Return whether the node has the functions that give values their stored forms, and
+	 * runs our functions from a schema.
+	 */
+	public boolean hasForms() {
+		return this.offered.hasForms();
+	}
+
+	/**
+	 * Return whether every member of the cluster {@linkplain #hasForms has forms}. During
+	 * an upgrade, this asks the node.
+	 */
+	public boolean allHaveForms(Deadline deadline) throws IOException, EngineException {
+		if (!this.allHaveForms && hasForms()) {
+			long features = expect(Response.Empty.class, exchange(this.introduction.request(), deadline)).padding();
+			this.allHaveForms = (features & SessionOpening.FORMS_EVERYWHERE) != 0;
+		}
+		return this.allHaveForms;
 	}
 
 	/**

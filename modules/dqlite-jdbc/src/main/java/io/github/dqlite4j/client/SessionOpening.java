@@ -77,6 +77,16 @@ final class SessionOpening {
 	 */
 	private static final long GIVEN_IDS = 64;
 
+	/**
+	 * The bit for a node that has the functions in Java, and runs ours from a schema.
+	 */
+	private static final long FORMS = 128;
+
+	/**
+	 * The bit for a cluster in which every member has that.
+	 */
+	static final long FORMS_EVERYWHERE = 256;
+
 	private static final SecureRandom random = new SecureRandom();
 
 	private SessionOpening() {
@@ -150,7 +160,8 @@ final class SessionOpening {
 				? SessionIdentity.read(id, named) : null;
 		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(),
 				(offered & SHARED_COMMIT) != 0, (offered & FUNCTIONS) == FUNCTIONS, (offered & RESERVATIONS) != 0,
-				(offered & ROW_LOCKS) != 0, (offered & GIVEN_IDS) != 0, identity);
+				(offered & ROW_LOCKS) != 0, (offered & GIVEN_IDS) != 0, (offered & FORMS) != 0,
+				(offered & FORMS_EVERYWHERE) != 0, identity);
 	}
 
 	/**
@@ -174,10 +185,13 @@ final class SessionOpening {
 	 * @param reservesLock whether it can reserve the write lock for inner transactions
 	 * @param hasRowLocks whether it can park transactions
 	 * @param knowsGivenIds whether it remembers the IDs that it has given
+	 * @param hasForms whether it has the functions in Java, and runs ours from a schema
+	 * @param allHaveForms whether it knows that of every member
 	 * @param identity the identity of the session, if its commits get receipts
 	 */
 	record Outcome(List<NodeInfo> members, boolean sharesCommits, boolean hasFunctions, boolean reservesLock,
-			boolean hasRowLocks, boolean knowsGivenIds, @Nullable SessionIdentity identity) {
+			boolean hasRowLocks, boolean knowsGivenIds, boolean hasForms, boolean allHaveForms,
+			@Nullable SessionIdentity identity) {
 	}
 
 }

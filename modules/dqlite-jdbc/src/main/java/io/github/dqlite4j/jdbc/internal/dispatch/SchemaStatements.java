@@ -385,4 +385,9 @@ final class SchemaStatements implements SchemaSession {
 		return this.runner.sessions().hasFunctions();
 	}
 
+	@Override
+	public boolean allHaveForms() throws SQLException {
+		return this.executor.allHaveForms(this.deadline);
+	}
+
 }

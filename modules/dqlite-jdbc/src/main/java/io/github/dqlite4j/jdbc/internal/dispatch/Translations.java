@@ -73,6 +73,8 @@ final class Translations {
 
 	private boolean functions;
 
+	private boolean forms;
+
 	private boolean rowLocks;
 
 	/**
@@ -305,6 +307,7 @@ final class Translations {
 			this.path = this.schemas.names();
 			this.generation = this.tables.generation();
 			this.functions = this.sessions.hasFunctions();
+			this.forms = this.sessions.hasForms();
 			this.rowLocks = RowLocks.areOffered(this.sessions.cluster());
 		}
 	}
@@ -314,13 +317,14 @@ final class Translations {
 	 * translated.
 	 */
 	private boolean hasSameFunctions() {
-		return this.functions == this.sessions.hasFunctions()
+		return this.functions == this.sessions.hasFunctions() && this.forms == this.sessions.hasForms()
 				&& this.rowLocks == RowLocks.areOffered(this.sessions.cluster());
 	}
 
 	private Translator translator(Catalog catalog) {
 		return new Translator(catalog,
 				Target.ofStatements(this.functions)
+					.withForms(this.forms)
 					.withRowLocks(this.rowLocks)
 					.withUnicodeOrder(this.sessions.cluster().options().unicodeOrder()));
 	}

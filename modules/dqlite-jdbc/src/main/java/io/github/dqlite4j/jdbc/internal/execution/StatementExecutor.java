@@ -11,13 +11,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.internal.LongWriteLog;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.replay.Recording;
 import io.github.dqlite4j.jdbc.internal.replay.RepeatableAction;
+import io.github.dqlite4j.jdbc.internal.schema.EngineNames;
 import io.github.dqlite4j.jdbc.internal.session.CommitResolver;
 import io.github.dqlite4j.jdbc.internal.session.Exchange;
 import io.github.dqlite4j.jdbc.internal.session.Isolation;
@@ -37,7 +41,6 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the statements of one connection, either in auto-commit mode or in a transaction.
@@ -503,6 +506,9 @@ public final class StatementExecutor {
 		if (this.transaction.isAside()) {
 			resume(deadline);
 		}
+		if (statement.kind() == StatementKind.DEFINITION) {
+			requireEngineOfAll(statement, deadline);
+		}
 		boolean alone = this.autoCommit && !this.transaction.isActive();
 		chooseLock(statement, whole);
 		if ((alone ? statement.kind().writes() : statement.needsWriteLock()) && !this.transaction.hasPermit()) {
@@ -528,6 +534,24 @@ public final class StatementExecutor {
 			acquirePermit(deadline);
 		}
 		this.transaction.actions().runWaiting(this.beginning, deadline);
+	}
+
+	/**
+	 * Refuse a definition that a member of the cluster could not run as its leader.
+	 */
+	private void requireEngineOfAll(SqlStatement definition, Deadline deadline) throws SQLException {
+		String needed = EngineNames.firstStoredBy(definition.sql());
+		if (needed != null && !allHaveForms(deadline)) {
+			throw EngineNames.refusal(needed, this.retry.run(false, deadline, Session::isBundledEngine));
+		}
+	}
+
+	/**
+	 * Return whether every member can run a definition that calls our functions.
+	 */
+	public boolean allHaveForms(Deadline deadline) throws SQLException {
+		return this.retry.run(false, deadline,
+				(session) -> session.allHaveForms(this.sessions.timeouts().ofExchange(deadline)));
 	}
 
 	private void chooseLock(@Nullable SqlStatement statement, boolean whole) {

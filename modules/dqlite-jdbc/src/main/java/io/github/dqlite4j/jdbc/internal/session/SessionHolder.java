@@ -71,6 +71,8 @@ public final class SessionHolder {
 
 	private boolean functions;
 
+	private boolean forms;
+
 	private long token;
 
 	private volatile boolean closed;
@@ -208,6 +210,7 @@ public final class SessionHolder {
 			this.closedByCancel = false;
 			this.session = opened;
 			this.functions = opened.hasFunctions();
+			this.forms = opened.hasForms();
 			this.state.sessionOpened();
 			if (this.closed) {
 				opened.close();
@@ -328,6 +331,14 @@ public final class SessionHolder {
 	 */
 	public boolean hasFunctions() {
 		return this.functions;
+	}
+
+	/**
+	 * Return whether the node of the last session {@linkplain Session#hasForms has
+	 * forms}.
+	 */
+	public boolean hasForms() {
+		return this.forms;
 	}
 
 	/**

@@ -53,6 +53,12 @@ public interface SchemaSession extends StoredStatements {
 	boolean hasFunctions();
 
 	/**
+	 * Return whether every member of the cluster can run a definition that calls those
+	 * functions. Once that is so, it stays so.
+	 */
+	boolean allHaveForms() throws SQLException;
+
+	/**
 	 * Return whether somebody looks at the steps to learn what they do to a table with
 	 * rows, although it has none here.
 	 */

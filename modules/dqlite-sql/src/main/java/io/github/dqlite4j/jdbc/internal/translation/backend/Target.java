@@ -12,14 +12,16 @@ package io.github.dqlite4j.jdbc.internal.translation.backend;
  * @param unicodeOrder whether the {@code TextOrder} applies; never for a part of the
  * schema
  * @param rowLocks whether locks name their rows and keys; only for a statement
+ * @param hasForms whether the leader has the {@code JavaFunctions}, and runs our
+ * functions from a schema
  */
-public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, boolean rowLocks) {
+public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, boolean rowLocks, boolean hasForms) {
 
 	/**
 	 * Create a target that sorts texts by code point.
 	 */
 	public Target(Use use) {
-		this(use, false, false, false);
+		this(use, false, false, false, false);
 	}
 
 	/**
@@ -35,21 +37,28 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	 * SQLite}.
 	 */
 	public Target withSqliteRules() {
-		return new Target(this.use, true, this.unicodeOrder, this.rowLocks);
+		return new Target(this.use, true, this.unicodeOrder, this.rowLocks, this.hasForms);
 	}
 
 	/**
 	 * Return this target with a value of the option {@code unicodeOrder}.
 	 */
 	public Target withUnicodeOrder(boolean option) {
-		return new Target(this.use, this.keepsSqliteRules, option, this.rowLocks);
+		return new Target(this.use, this.keepsSqliteRules, option, this.rowLocks, this.hasForms);
 	}
 
 	/**
 	 * Return this target for a connection with or without row locks.
 	 */
 	public Target withRowLocks(boolean offered) {
-		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, offered);
+		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, offered, this.hasForms);
+	}
+
+	/**
+	 * Return this target for a leader that {@linkplain #hasForms has forms} or not.
+	 */
+	public Target withForms(boolean offered) {
+		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, this.rowLocks, offered);
 	}
 
 	/**

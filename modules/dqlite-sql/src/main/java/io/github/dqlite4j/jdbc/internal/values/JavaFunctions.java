@@ -1,0 +1,33 @@
+package io.github.dqlite4j.jdbc.internal.values;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The scalar SQL functions that are written only in Java. The engine calls them through a
+ * bridge, and the development node and the tool register them with their SQLite.
+ * <p>
+ * An index may store their answers. So an answer depends only on the arguments, never on
+ * a table of the JDK (Unicode, zones, locales), and another answer needs another name.
+ * They run on several threads at once, and can't be interrupted.
+ */
+public final class JavaFunctions {
+
+	private static final List<JavaFunction> all = table();
+
+	private JavaFunctions() {
+	}
+
+	private static List<JavaFunction> table() {
+		List<JavaFunction> table = new ArrayList<>();
+		return List.copyOf(table);
+	}
+
+	/**
+	 * Return the functions.
+	 */
+	public static List<JavaFunction> all() {
+		return all;
+	}
+
+}
