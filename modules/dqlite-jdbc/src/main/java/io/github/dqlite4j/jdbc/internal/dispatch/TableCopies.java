@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.dispatch;
 
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
 import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.translation.statements.CreateTableAs;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -32,7 +33,7 @@ final class TableCopies {
 				.bind(new Translated(translated.translation(), statement, false, -1), call.arguments(),
 						call.deadline());
 			// this only replaces the names of types that the engine would misread
-			session.executeWithoutRules(SqlParser.verbatim(copy.definition()));
+			session.executeWithoutRules(SqlParser.verbatim(copy.definition(SchemaLookup.of(session))));
 			SqlStatement insert = copy.insert(translated.statement());
 			runner.sending(insert);
 			runner.executor().execute(insert, parameters, call.deadline());

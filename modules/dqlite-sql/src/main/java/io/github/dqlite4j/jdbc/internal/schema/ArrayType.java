@@ -123,7 +123,7 @@ public record ArrayType(ElementType element, String size, List<String> labels) {
 	 * Return this type as that of an expression.
 	 */
 	public SqlType sqlType() {
-		return new SqlType(Kind.ARRAY, -1, -1, true, this, false, SqlType.Width.OTHER);
+		return new SqlType(Kind.ARRAY, -1, -1, true, this, false, SqlType.Width.OTHER, StoredForm.NONE);
 	}
 
 	/**

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * it from its use
  * @param copied whether it is declared with {@link #COPIED}
  * @param width whether it is a {@linkplain WideDecimals wide decimal}
+ * @param form the form that all its values have
  */
 public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullable ArrayType array, boolean copied,
-		Width width) {
+		Width width, StoredForm form) {
 
 	public static final SqlType UNKNOWN = of(Kind.UNKNOWN);
 
@@ -53,7 +54,7 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	 * Create a type that is no array.
 	 */
 	public SqlType(Kind kind, int size, int scale, boolean keepsText) {
-		this(kind, size, scale, keepsText, null, false, Width.OTHER);
+		this(kind, size, scale, keepsText, null, false, Width.OTHER, StoredForm.NONE);
 	}
 
 	/**
@@ -71,9 +72,16 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	}
 
 	/**
-	 * Return the type for a declaration such as {@code numeric(12, 2)}.
+	 * Return the type for a declaration such as {@code numeric(12, 2)}. It has a form
+	 * only if it is {@linkplain StoredForm#marked marked}.
 	 */
 	public static SqlType declared(String declaration) {
+		String plain = StoredForm.unmarked(declaration);
+		SqlType type = named(plain);
+		return declaration.startsWith(StoredForm.MARK) ? type.withForm(StoredForm.ofType(plain)) : type;
+	}
+
+	private static SqlType named(String declaration) {
 		ArrayType array = ArrayType.declared(declaration);
 		if (array != null) {
 			return array.sqlType();
@@ -97,7 +105,8 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 		};
 		return new SqlType(kind, (kind == Kind.INTEGER) ? bits(listed) : size, (kind == Kind.DECIMAL) ? scale : -1,
 				keepsText, null, copied,
-				(kind == Kind.DECIMAL && declaration.contains(WideDecimals.TYPE)) ? Width.WIDE : Width.OTHER);
+				(kind == Kind.DECIMAL && declaration.contains(WideDecimals.TYPE)) ? Width.WIDE : Width.OTHER,
+				StoredForm.NONE);
 	}
 
 	/**
@@ -121,7 +130,8 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	 * Return this type for an expression that may pick its value from a copy.
 	 */
 	public SqlType copiedIf(boolean isCopied) {
-		return new SqlType(this.kind, this.size, this.scale, this.keepsText, this.array, isCopied, this.width);
+		return new SqlType(this.kind, this.size, this.scale, this.keepsText, this.array, isCopied, this.width,
+				this.form);
 	}
 
 	/**
@@ -158,7 +168,15 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	 * Return this decimal type with another width.
 	 */
 	public SqlType withWidth(Width other) {
-		return new SqlType(this.kind, this.size, this.scale, this.keepsText, this.array, this.copied, other);
+		return new SqlType(this.kind, this.size, this.scale, this.keepsText, this.array, this.copied, other, this.form);
+	}
+
+	/**
+	 * Return this type with another form of its values.
+	 */
+	public SqlType withForm(StoredForm other) {
+		return new SqlType(this.kind, this.size, this.scale, this.keepsText, this.array, this.copied, this.width,
+				other);
 	}
 
 	/**

@@ -20,14 +20,16 @@ import org.jspecify.annotations.Nullable;
  * @param labels those of its enum; none for other types
  * @param collation its clause COLLATE after a space, or an empty text
  * @param keepsCapitals whether the name of the column has capitals in quotes
+ * @param form the form that its values have
  */
-public record StoredType(String declared, List<String> labels, String collation, boolean keepsCapitals) {
+public record StoredType(String declared, List<String> labels, String collation, boolean keepsCapitals,
+		StoredForm form) {
 
 	/**
 	 * Create the type of a column whose name is shown in lower case.
 	 */
 	public StoredType(String declared, List<String> labels, String collation) {
-		this(declared, labels, collation, false);
+		this(declared, labels, collation, false, StoredForm.NONE);
 	}
 
 	/**
@@ -53,7 +55,8 @@ public record StoredType(String declared, List<String> labels, String collation,
 					new StoredType(DeclaredId.typeOf(column, column == rowid),
 							(EnumArrayColumn.name(column) != null) ? EnumArrayColumn.labels(column)
 									: EnumColumn.labels(column),
-							collation, !column.identifier().label().equals(ColumnLabels.folded(column.name()))));
+							collation, !column.identifier().label().equals(ColumnLabels.folded(column.name())),
+							StoredForm.of(column)));
 		}
 		return types;
 	}
@@ -72,7 +75,21 @@ public record StoredType(String declared, List<String> labels, String collation,
 		boolean wider = other != null && other.declared.equals(this.declared)
 				&& other.labels.stream().filter(this.labels::contains).toList().equals(this.labels);
 		return (other != null && wider)
-				? new StoredType(this.declared, other.labels, this.collation, this.keepsCapitals) : this;
+				? new StoredType(this.declared, other.labels, this.collation, this.keepsCapitals, this.form) : this;
+	}
+
+	/**
+	 * Return this type with another form of its values.
+	 */
+	public StoredType withForm(StoredForm other) {
+		return new StoredType(this.declared, this.labels, this.collation, this.keepsCapitals, other);
+	}
+
+	/**
+	 * Return the type of its values, without the labels of an enum.
+	 */
+	public SqlType sqlType() {
+		return SqlType.declared(this.declared).withForm(this.form);
 	}
 
 	/**
@@ -91,7 +108,7 @@ public record StoredType(String declared, List<String> labels, String collation,
 			return Quoting.name(column) + " " + this.declared + " "
 					+ EnumArrayColumn.check("of " + column, column, this.labels);
 		}
-		return Quoting.name(column) + " " + this.declared + this.collation
+		return Quoting.name(column) + " " + this.form.marked(this.declared) + this.collation
 				+ (this.labels.isEmpty() ? "" : " " + EnumColumn
 					.check(Objects.requireNonNullElse(EnumColumn.name(this.declared), column), column, this.labels));
 	}

@@ -271,7 +271,7 @@ public final class Table {
 			return SqlType.of(SqlType.Kind.BOOLEAN);
 		}
 		List<String> labels = EnumArrayColumn.labels(column);
-		SqlType declared = labels.isEmpty() ? WideDecimals.type(this.definition, column)
+		SqlType declared = labels.isEmpty() ? WideDecimals.type(this.definition, column).withForm(StoredForm.of(column))
 				: ArrayType.ofEnum(labels).sqlType();
 		return (rowid || column.identity() != null && declared.kind() == SqlType.Kind.UNKNOWN)
 				? SqlType.declared("BIGINT") : declared;
@@ -469,10 +469,11 @@ public final class Table {
 
 		/**
 		 * Create a column of which only the type matters.
+		 * @param type its type, which may be {@linkplain StoredForm#marked marked}
 		 */
 		public Column(String table, String name, String type, List<String> labels, @Nullable String enumName) {
-			this(table, name, type, SqlType.declared(type), null, false, false, false, Use.NONE, false, labels,
-					enumName);
+			this(table, name, StoredForm.unmarked(type), SqlType.declared(type), null, false, false, false, Use.NONE,
+					false, labels, enumName);
 		}
 
 		/**

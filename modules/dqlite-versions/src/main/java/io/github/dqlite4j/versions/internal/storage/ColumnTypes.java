@@ -13,14 +13,16 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.translation.model.StoredRows;
 import io.github.dqlite4j.versions.Conflict;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the rows of earlier states, diffs and conflicts the types of their table, so that
@@ -94,7 +96,7 @@ public final class ColumnTypes {
 				(ArrayType.declared(type.declared()) == null) ? type.labels() : List.of());
 		for (Object value : values) {
 			if (value != null && !keeps(affinity, value) || type.declared().equalsIgnoreCase("ANY")) {
-				return new StoredType("", List.of(), "", type.keepsCapitals());
+				return new StoredType("", List.of(), "", type.keepsCapitals(), StoredForm.NONE);
 			}
 			if (value != null && !labels.isEmpty()) {
 				labels.add(value.toString());
@@ -102,7 +104,7 @@ public final class ColumnTypes {
 		}
 		String name = EnumColumn.name(type.declared());
 		return new StoredType((name != null) ? EnumColumn.type(name + " of both sides") : type.declared(),
-				List.copyOf(labels), type.collation(), type.keepsCapitals());
+				List.copyOf(labels), type.collation(), type.keepsCapitals(), type.form());
 	}
 
 	/**

@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -30,6 +32,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -40,7 +43,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds, changes and drops columns.
@@ -237,7 +239,8 @@ final class ColumnActions {
 			value = null;
 		}
 		ColumnDraft translated = alteration.translateColumn(column,
-				change.type().text() + ((value != null) ? " DEFAULT " + value : ""));
+				Objects.toString(StoredForm.commentBefore(change.type()), "") + change.type().text()
+						+ ((value != null) ? " DEFAULT " + value : ""));
 		if (translated.has(Kind.DEFAULT)) {
 			column.set(Kind.DEFAULT, translated.clause(Kind.DEFAULT));
 		}
@@ -256,7 +259,7 @@ final class ColumnActions {
 			ColumnDraft translated) {
 		Expression using = change.using();
 		return (using == null || TypeConversion.onlyCasts(using, column.name(), change.type().text())
-				&& TypeConversion.isWider(column.type(), translated.type())) ? null : using.place().text();
+				&& TypeConversion.isWider(column.markedType(), translated.markedType())) ? null : using.place().text();
 	}
 
 	/**
@@ -291,8 +294,9 @@ final class ColumnActions {
 		// SQLite's own rowid keeps its 64 bits
 		boolean staysRowid = isRowid && (column.declared() == null || id == null)
 				&& SqlType.declared(translated.type()).kind() == SqlType.Kind.INTEGER;
-		boolean converts = using != null || !staysRowid && !column.type().equalsIgnoreCase(translated.type())
-				&& !TypeConversion.keepsValues(column.type(), translated.type());
+		boolean converts = using != null
+				|| !staysRowid && !column.markedType().equalsIgnoreCase(translated.markedType())
+						&& !TypeConversion.keepsValues(column.markedType(), translated.markedType());
 		if (converts && SqlType.declared(column.type()).isWide()) {
 			// both come back if the new type needs them
 			alteration.draft()

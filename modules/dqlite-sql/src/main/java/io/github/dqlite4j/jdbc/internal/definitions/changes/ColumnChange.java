@@ -5,18 +5,20 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a statement has done to the values of one column, so that it can be done to other
@@ -88,7 +90,7 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 		SqlType next = SqlType.declared(this.to);
 		return Set.of(SqlType.Kind.TEXT, SqlType.Kind.INTEGER, SqlType.Kind.DECIMAL).contains(next.kind())
 				&& former.kind() == next.kind() && former.keepsText() == next.keepsText()
-				&& former.scale() == next.scale() && EnumColumn.name(this.to) == null
+				&& former.form() == next.form() && former.scale() == next.scale() && EnumColumn.name(this.to) == null
 				&& (next.size() < 0 || former.size() >= 0 && next.size() >= former.size());
 	}
 
@@ -158,7 +160,8 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 			return this.from.equals(other.from) && this.to.equals(other.to);
 		}
 		return areAlike(this.from, other.from)
-				&& areAlike(JsonColumns.keepingText(this.to), JsonColumns.keepingText(other.to))
+				&& areAlike(JsonColumns.keepingText(StoredForm.unmarked(this.to)),
+						JsonColumns.keepingText(StoredForm.unmarked(other.to)))
 				&& ((this.value == null || other.value == null) ? Objects.equals(this.value, other.value)
 						: areAlike(this.value, other.value));
 	}

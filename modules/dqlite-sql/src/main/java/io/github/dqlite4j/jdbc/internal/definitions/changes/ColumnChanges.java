@@ -87,8 +87,12 @@ public final class ColumnChanges {
 	}
 
 	private static ColumnChange adding(TableDraft table, ColumnDraft column) {
-		return new ColumnChange(Kind.ADD, column.name(), "", table.typeOf(column),
+		return new ColumnChange(Kind.ADD, column.name(), "", typeOf(table, column),
 				Objects.requireNonNullElse(column.defaultValue(), ""), "");
+	}
+
+	private static String typeOf(TableDraft table, ColumnDraft column) {
+		return column.form().marked(table.typeOf(column));
 	}
 
 	private List<ColumnChange> all() {
@@ -131,12 +135,12 @@ public final class ColumnChanges {
 	}
 
 	private Optional<ColumnChange> conversion(ColumnDraft old, ColumnDraft column, List<TableAction.Change> changes) {
-		String from = this.before.typeOf(old);
-		String to = this.after.typeOf(column);
+		String from = typeOf(this.before, old);
+		String to = typeOf(this.after, column);
 		List<TableAction.Change> types = changes.stream().filter(ColumnChanges::setsType).toList();
 		Expression using = (types.size() == 1 && types.get(0) instanceof TableAction.SetType type) ? type.using()
 				: null;
-		if (using == null && types.size() < 2 && ColumnChange.areAlike(from, to)) {
+		if (using == null && types.size() < 2 && ColumnChange.areAlike(from, to) && old.form() == column.form()) {
 			return Optional.empty();
 		}
 		List<ColumnDraft> inputs = Stream
@@ -163,7 +167,7 @@ public final class ColumnChanges {
 	 * Return the definition of a column with all that an expression depends on.
 	 */
 	private String input(ColumnDraft column) {
-		return Quoting.name(column.name()) + " " + this.before.typeOf(column)
+		return Quoting.name(column.name()) + " " + typeOf(this.before, column)
 				+ column.clauses()
 					.stream()
 					.filter((clause) -> clause.isOfEnum() || clause.is(Constraint.Kind.COLLATE))

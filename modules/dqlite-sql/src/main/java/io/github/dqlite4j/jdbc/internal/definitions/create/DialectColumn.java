@@ -10,6 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
@@ -25,6 +27,7 @@ import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.KnownTypes;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -36,7 +39,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the definition of one column. What SQLite understands stays as it is
@@ -93,7 +95,7 @@ final class DialectColumn {
 	String translate() throws SQLException {
 		this.edits.quote(this.column.identifier());
 		if (!this.type.place().isEmpty()) {
-			this.edits.replace(this.type.place(), withDeclaration(storedType()));
+			putType(storedType());
 		}
 		for (Constraint clause : this.column.constraints()) {
 			if (clause.detail() instanceof Constraint.Key key && DialectConstraint.becomesIndex(clause, key)) {
@@ -117,6 +119,20 @@ final class DialectColumn {
 			this.added.add(0, (this.column.notNull() ? "" : "NOT NULL ") + "DEFAULT " + Defaults.nextValue(sequence));
 		}
 		return this.edits.text() + this.added.stream().map((clause) -> " " + clause).collect(Collectors.joining());
+	}
+
+	/**
+	 * Put the type, with the mark of its {@link StoredForm} unless a comment has decided
+	 * on that.
+	 */
+	private void putType(String stored) throws SQLException {
+		Place place = this.type.place();
+		StoredForm form = StoredForm.ofType(stored);
+		String comment = StoredForm.commentBefore(place);
+		boolean marked = (comment != null) ? comment.equals(StoredForm.MARK)
+				: form != StoredForm.NONE && this.table.surroundings().gives(form);
+		int start = (comment != null) ? place.sql().lastIndexOf(comment, place.start()) : place.start();
+		this.edits.replace(place.part(start, place.end()), withDeclaration(marked ? form.marked(stored) : stored));
 	}
 
 	/**

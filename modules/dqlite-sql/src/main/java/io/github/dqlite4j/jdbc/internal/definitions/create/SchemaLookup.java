@@ -3,10 +3,12 @@ package io.github.dqlite4j.jdbc.internal.definitions.create;
 import java.sql.SQLException;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.definitions.sequences.OwnedSequences;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.types.EnumTypes;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 
 /**
  * What the translation of a table may have to know besides its text.
@@ -27,6 +29,11 @@ public interface SchemaLookup {
 	 * Return whether new decimals keep all their digits.
 	 */
 	boolean widensDecimals();
+
+	/**
+	 * Return whether a new column gets the form that its type has.
+	 */
+	boolean gives(StoredForm form) throws SQLException;
 
 	/**
 	 * Return whether this translation is the one to store. Only that may refuse a name,
@@ -52,6 +59,11 @@ public interface SchemaLookup {
 			@Override
 			public boolean widensDecimals() {
 				return session.hasFunctions();
+			}
+
+			@Override
+			public boolean gives(StoredForm form) throws SQLException {
+				return session.allHaveForms();
 			}
 
 		};
@@ -88,6 +100,12 @@ public interface SchemaLookup {
 
 		@Override
 		public boolean widensDecimals() {
+			this.asked = true;
+			return false;
+		}
+
+		@Override
+		public boolean gives(StoredForm form) {
 			this.asked = true;
 			return false;
 		}

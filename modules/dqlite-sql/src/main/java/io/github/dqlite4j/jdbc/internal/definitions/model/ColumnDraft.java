@@ -7,15 +7,17 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A column of a {@link TableDraft}.
@@ -35,12 +37,16 @@ public final class ColumnDraft {
 
 	private String type;
 
+	private StoredForm form;
+
 	private @Nullable DeclaredId declared;
 
 	public ColumnDraft(TableDefinition.Column column) {
 		this.name = column.name();
 		this.writtenName = column.identifier().place().text();
-		this.comment = column.beforeType().contains("--") ? "" : DeclaredId.withoutComment(column.beforeType()).strip();
+		this.comment = column.beforeType().contains("--") ? ""
+				: StoredForm.unmarked(DeclaredId.withoutComment(column.beforeType())).strip();
+		this.form = StoredForm.of(column);
 		this.declared = DeclaredId.of(column);
 		this.type = DeclaredId.typeOf(column, false);
 		column.constraints()
@@ -61,8 +67,23 @@ public final class ColumnDraft {
 		return this.type;
 	}
 
+	/**
+	 * Return the form that its values have.
+	 */
+	public StoredForm form() {
+		return this.form;
+	}
+
+	/**
+	 * Return its type, with the mark if its values have their form.
+	 */
+	public String markedType() {
+		return this.form.marked(this.type);
+	}
+
 	public void setType(String newType) {
 		this.type = newType;
+		this.form = StoredForm.NONE;
 		this.comment = "";
 		this.declared = null;
 	}
@@ -80,6 +101,7 @@ public final class ColumnDraft {
 	public void declare(DeclaredId id) {
 		this.declared = id;
 		this.type = id.type();
+		this.form = StoredForm.NONE;
 	}
 
 	/**
@@ -97,6 +119,7 @@ public final class ColumnDraft {
 	 */
 	public void takeType(ColumnDraft other) {
 		this.type = other.type;
+		this.form = other.form;
 		this.comment = other.comment;
 		this.declared = other.declared;
 		this.clauses.removeIf((clause) -> clause.isOfEnum() || clause.is(Kind.COLLATE));
@@ -198,7 +221,7 @@ public final class ColumnDraft {
 	 */
 	String definition(boolean isKey) {
 		DeclaredId id = this.declared;
-		Stream<String> typed = (id == null || !isKey && !id.isGenerated()) ? Stream.of(this.comment, this.type)
+		Stream<String> typed = (id == null || !isKey && !id.isGenerated()) ? Stream.of(this.comment, markedType())
 				: Stream.of(id.comment(isKey), this.comment, isKey ? "INTEGER" : this.type,
 						isIdentity() ? id.endCheck(this.name) : "");
 		return Stream.of(Stream.of(this.writtenName), typed, this.clauses.stream().map(Clause::toString))

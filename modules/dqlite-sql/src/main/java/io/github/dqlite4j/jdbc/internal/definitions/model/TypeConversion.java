@@ -43,12 +43,14 @@ public final class TypeConversion {
 			return isText(column.type()) ? "TEXT" : "ANY";
 		}
 		return type.name().startsWith(EnumColumn.TYPE) ? "TEXT" : type.name().contains("SERIAL") ? "BIGINT"
-				: JsonColumns.asStored(WideDecimals.notWidened(column.type()));
+				: column.form().repeated(JsonColumns.asStored(WideDecimals.notWidened(column.type())));
 	}
 
 	/**
 	 * Return whether a change of type leaves every stored value as it is. That of an enum
 	 * must still be among its labels.
+	 * @param from the former type, {@linkplain ColumnDraft#markedType with its mark}
+	 * @param to the new one, likewise
 	 */
 	public static boolean keepsValues(String from, String to) {
 		SqlType former = SqlType.declared(from);
@@ -68,7 +70,8 @@ public final class TypeConversion {
 		boolean hasMoreRoom = former.size() >= 0 && (next.size() < 0 || next.size() > former.size());
 		return SIZED.contains(next.kind()) && (hasMoreRoom || EnumColumn.name(from) != null && next.size() < 0)
 				&& former.kind() == next.kind() && former.scale() == next.scale() && former.width() == next.width()
-				&& !former.copied() && !next.copied() && SqlType.affinity(from).equals(SqlType.affinity(to))
+				&& former.form() == next.form() && !former.copied() && !next.copied()
+				&& SqlType.affinity(from).equals(SqlType.affinity(to))
 				&& !TypeName.parse(to).name().startsWith(EnumColumn.TYPE)
 				&& Stream.of(from, to).map(TypeConversion::listed).noneMatch(PADDED::contains);
 	}

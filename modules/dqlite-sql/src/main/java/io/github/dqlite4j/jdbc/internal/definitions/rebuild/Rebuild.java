@@ -216,7 +216,7 @@ public final class Rebuild {
 		for (ColumnDraft column : storedColumns()) {
 			boolean wide = column == alias && column.declared() == null
 					|| oldAlias != null && oldAlias.is(column.name()) && !this.conversions.containsKey(column);
-			String type = wide ? "BIGINT" : column.type().equalsIgnoreCase("ANY") ? "" : column.type();
+			String type = wide ? "BIGINT" : column.type().equalsIgnoreCase("ANY") ? "" : column.markedType();
 			String name = Quoting.identifier(column.name());
 			if (this.old.find(column.name()) != null) {
 				definitions.add(name + " " + type);

@@ -92,7 +92,7 @@ public final class TableEdit {
 	}
 
 	private static List<String> storageOf(ColumnDraft column) {
-		return List.of(column.name(), SqlType.affinity(column.type()), column.text(Kind.COLLATE),
+		return List.of(column.name(), SqlType.affinity(column.type()), column.form().name(), column.text(Kind.COLLATE),
 				column.text(Kind.GENERATED));
 	}
 

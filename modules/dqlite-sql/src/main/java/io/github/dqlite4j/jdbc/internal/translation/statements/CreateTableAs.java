@@ -5,18 +5,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
@@ -38,7 +42,6 @@ import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The steps of a {@code CREATE TABLE … AS}, which gives the copy the types of its query.
@@ -83,12 +86,21 @@ public record CreateTableAs(String schema, String name, List<Map.Entry<String, S
 			StoredType type = type(context, value, rows.hasOnePart());
 			boolean widens = context.checksOnNode() && WideDecimals.isNarrow(type.declared());
 			columns.add(Map.entry(output.shownName(),
-					widens ? StoredType.of(WideDecimals.widened(type.declared())) : type));
+					widens ? StoredType.of(WideDecimals.widened(type.declared())) : withForm(context, type, value)));
 		}
 		String schema = schema(head.sql().substring(0, head.end()));
 		return new CreateTableAs(schema, name, columns,
 				schema.equals("temp") && context.sources().stream().anyMatch(name::equalsIgnoreCase),
 				table.query().place().start());
+	}
+
+	/**
+	 * The copy of a column without the mark has none either, so that it keeps its values.
+	 */
+	private static StoredType withForm(Context context, StoredType type, Value value) {
+		boolean hasForm = (value.column() != null) ? value.column().type().form() != StoredForm.NONE
+				: context.target().hasForms();
+		return hasForm ? type.withForm(StoredForm.ofType(type.declared())) : type;
 	}
 
 	private static String schema(String head) {
@@ -171,11 +183,15 @@ public record CreateTableAs(String schema, String name, List<Map.Entry<String, S
 	/**
 	 * Return the statement that creates the table without rows.
 	 */
-	public String definition() {
-		return this.columns.stream()
-			.map((column) -> column.getValue().definition(column.getKey()).strip())
-			.collect(Collectors.joining(", ",
-					"CREATE " + (this.schema.equals("temp") ? "TEMP " : "") + "TABLE " + filled() + " (", ")"));
+	public String definition(SchemaLookup surroundings) throws SQLException {
+		StringJoiner definition = new StringJoiner(", ",
+				"CREATE " + (this.schema.equals("temp") ? "TEMP " : "") + "TABLE " + filled() + " (", ")");
+		for (Map.Entry<String, StoredType> column : this.columns) {
+			StoredType type = column.getValue();
+			boolean keepsForm = type.form() == StoredForm.NONE || surroundings.gives(type.form());
+			definition.add((keepsForm ? type : type.withForm(StoredForm.NONE)).definition(column.getKey()).strip());
+		}
+		return definition.toString();
 	}
 
 	/**
@@ -205,8 +221,8 @@ public record CreateTableAs(String schema, String name, List<Map.Entry<String, S
 	 */
 	String stored(Context context, int index, Value value) throws SQLException {
 		Map.Entry<String, StoredType> column = this.columns.get(index);
-		return value.is(Kind.ARRAY) ? value.sql() : ArrayValues.stored(context, value,
-				SqlType.declared(column.getValue().declared()), this.name + "." + column.getKey());
+		return value.is(Kind.ARRAY) ? value.sql()
+				: ArrayValues.stored(context, value, column.getValue().sqlType(), this.name + "." + column.getKey());
 	}
 
 	/**
