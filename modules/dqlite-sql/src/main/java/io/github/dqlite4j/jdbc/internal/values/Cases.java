@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.values;
 
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,21 @@ import java.util.stream.IntStream;
  * Java, because the engine has those.
  */
 public final class Cases {
+
+	/**
+	 * The starts and ends of ranges that were full in Unicode 13, and have all its
+	 * letters with a case. Unicode neither makes nor breaks a pair among characters that
+	 * exist, so every Java maps these alike.
+	 */
+	private static final int[] KNOWN = { 0x41, 0x378, 0x37b, 0x380, 0x386, 0x38b, 0x38c, 0x38d, 0x38e, 0x3a2, 0x3a3,
+			0x530, 0x531, 0x557, 0x561, 0x587, 0x10a0, 0x10c6, 0x10c7, 0x10c8, 0x10cd, 0x10ce, 0x10d0, 0x1100, 0x13a0,
+			0x13f6, 0x13f8, 0x13fe, 0x1c80, 0x1c89, 0x1c90, 0x1cbb, 0x1cbd, 0x1cc0, 0x1d79, 0x1f16, 0x1f18, 0x1f1e,
+			0x1f20, 0x1f46, 0x1f48, 0x1f4e, 0x1f51, 0x1f58, 0x1f59, 0x1f5a, 0x1f5b, 0x1f5c, 0x1f5d, 0x1f5e, 0x1f5f,
+			0x1f7e, 0x1f80, 0x1fb4, 0x1fb8, 0x1fc4, 0x1fc8, 0x1fd2, 0x1fd8, 0x1fdc, 0x1fe0, 0x1fed, 0x1ff3, 0x1ff4,
+			0x1ff8, 0x1ffd, 0x2126, 0x2185, 0x24b6, 0x24ea, 0x2c00, 0x2c2f, 0x2c30, 0x2c5f, 0x2c60, 0x2cf4, 0x2d00,
+			0x2d26, 0x2d27, 0x2d28, 0x2d2d, 0x2d2e, 0xa640, 0xa69c, 0xa722, 0xa7c0, 0xa7c2, 0xa7cb, 0xa7f5, 0xa7f7,
+			0xab53, 0xab54, 0xab70, 0xabc0, 0xff21, 0xff5b, 0x10400, 0x10450, 0x104b0, 0x104d4, 0x104d8, 0x104fc,
+			0x10c80, 0x10cb3, 0x10cc0, 0x10cf3, 0x118a0, 0x118e0, 0x16e40, 0x16e80, 0x1e900, 0x1e944 };
 
 	private static final Map<Boolean, String> changed = new ConcurrentHashMap<>();
 
@@ -74,17 +90,12 @@ public final class Cases {
 
 	static int map(int point, boolean upper) {
 		int mapped = upper ? Character.toUpperCase(point) : Character.toLowerCase(point);
-		return (mapped == point || isNewer(point) || isNewer(mapped)) ? point : mapped;
+		return (mapped != point && isKnown(point) && isKnown(mapped)) ? mapped : point;
 	}
 
-	/**
-	 * Return whether a code point is among the letters with a case that were added after
-	 * Unicode 13.
-	 */
-	private static boolean isNewer(int point) {
-		return point >= 0x1c89 && (point <= 0x1c8f || point == 0x2c2f || point == 0x2c5f || point == 0xa7c0
-				|| point == 0xa7c1 || point >= 0xa7cb && point <= 0xa7f4 || point >= 0x10570 && point <= 0x105bf
-				|| point >= 0x10d40 && point <= 0x10d8f || point >= 0x16ea0 && point <= 0x16edf);
+	private static boolean isKnown(int point) {
+		int index = Arrays.binarySearch(KNOWN, point);
+		return ((index >= 0) ? index : -index - 2) % 2 == 0;
 	}
 
 }
