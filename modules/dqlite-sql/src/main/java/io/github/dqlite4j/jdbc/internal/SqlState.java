@@ -170,6 +170,8 @@ public final class SqlState {
 
 	public static final String INVALID_TABLE_DEFINITION = "42P16";
 
+	public static final String INVALID_OBJECT_DEFINITION = "42P17";
+
 	public static final String WINDOWING_ERROR = "42P20";
 
 	public static final String INSUFFICIENT_RESOURCES = "53000";

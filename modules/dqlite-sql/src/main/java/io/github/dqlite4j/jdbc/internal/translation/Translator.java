@@ -252,7 +252,7 @@ public record Translator(Catalog catalog, Target target) {
 	}
 
 	private DdlTranslator definitions() {
-		return new DdlTranslator(this.catalog);
+		return new DdlTranslator(this.catalog, this.target);
 	}
 
 	/**

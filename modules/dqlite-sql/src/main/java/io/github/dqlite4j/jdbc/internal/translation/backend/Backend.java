@@ -19,12 +19,14 @@ public sealed interface Backend permits BundledEngine, PlainSqlite {
 	static Backend of(Target target, Slots slots) {
 		return switch (target.use()) {
 			case STATEMENT, INSERTED_DEFAULT -> new BundledEngine(slots, target.isQueryOrWrite());
-			case OTHER_ENGINE -> new PlainSqlite(slots, null, true);
+			case OTHER_ENGINE -> new PlainSqlite(slots, switch (target.part()) {
+				case NONE -> null;
+				case TRIGGER -> PlainSqlite.CLOCK;
+				default -> PlainSqlite.CLOCK_OF_ROWS;
+			}, true);
 			case SQLITE_TABLE, LITERAL_DEFAULT -> new PlainSqlite(slots, null, false);
-			case VIEW, DEFAULT, TRIGGER -> new PlainSqlite(slots, "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')", false);
-			// SQLite allows no other clock here. The end of its second is not before any
-			// time that was just taken
-			case TABLE, INDEX -> new PlainSqlite(slots, "(CURRENT_TIMESTAMP || '.999999999Z')", false);
+			case VIEW, DEFAULT, TRIGGER -> new PlainSqlite(slots, PlainSqlite.CLOCK, false);
+			case TABLE, INDEX -> new PlainSqlite(slots, PlainSqlite.CLOCK_OF_ROWS, false);
 		};
 	}
 

@@ -85,6 +85,9 @@ record BundledEngine(Slots slots, boolean keepsTime) implements Backend {
 
 	@Override
 	public String now(Moment moment) {
+		if (this.slots.hasSession()) {
+			return (moment == Moment.TRANSACTION) ? "dqlite_transaction_time()" : "dqlite_statement_time()";
+		}
 		// without a transaction, the driver binds NULL
 		return (this.keepsTime && moment != Moment.EXECUTION)
 				? "coalesce(" + this.slots.clock(moment == Moment.STATEMENT) + ", dqlite_now())" : "dqlite_now()";

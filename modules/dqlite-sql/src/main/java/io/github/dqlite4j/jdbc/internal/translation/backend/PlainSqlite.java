@@ -17,6 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record PlainSqlite(Slots slots, @Nullable String storedClock, boolean isStatement) implements Backend {
 
+	static final String CLOCK = "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')";
+
+	/**
+	 * SQLite allows no other clock in a CHECK. The end of its second is not before any
+	 * time that was just taken.
+	 */
+	static final String CLOCK_OF_ROWS = "(CURRENT_TIMESTAMP || '.999999999Z')";
+
 	private static final String MILLISECONDS = "strftime('%Y-%m-%d %H:%M:%f', 'now'";
 
 	private static final String NO_ZONES = "The engine of this cluster cannot convert between local times and instants. "
@@ -30,6 +38,13 @@ public record PlainSqlite(Slots slots, @Nullable String storedClock, boolean isS
 	 */
 	public static String badPath(String state, String message) {
 		return "json_extract('0', " + Quoting.literal("!" + state + " " + message) + ")";
+	}
+
+	/**
+	 * Return whether SQL fails where it would need the rules of a zone.
+	 */
+	public static boolean lacksZone(String sql) {
+		return sql.contains(NO_ZONES);
 	}
 
 	@Override
@@ -110,7 +125,8 @@ public record PlainSqlite(Slots slots, @Nullable String storedClock, boolean isS
 
 	@Override
 	public String localNow() {
-		return (this.storedClock != null) ? "substr(" + this.storedClock + ", 1, " + TimeValue.TIMESTAMP_LENGTH + ")"
+		return (this.storedClock != null)
+				? unshifted("substr(" + this.storedClock + ", 1, " + TimeValue.TIMESTAMP_LENGTH + ")", "false")
 				: "(" + MILLISECONDS + ", " + this.slots.currentOffsetModifier() + ") || '000000')";
 	}
 

@@ -6,17 +6,22 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The parameters of a translated statement: those of the application, and then those that
  * rules add, such as a converted value, the clock or the rules of a zone.
+ * <p>
+ * The schema has no parameters. There a constant is a literal, and our engine has the
+ * zone and the clock of the connection that writes.
  */
 public final class Slots {
 
@@ -29,6 +34,15 @@ public final class Slots {
 	 * The parameter for the time that a trigger sets in an update.
 	 */
 	public static final Slot STATEMENT_CLOCK = new Slot(0, null, null);
+
+	/**
+	 * The rules of the zone of the connection that writes.
+	 */
+	public static final String SESSION_ZONE = "dqlite_session_zone()";
+
+	private final boolean hasLiterals;
+
+	private final boolean hasSession;
 
 	private final List<Slot> slots = new ArrayList<>();
 
@@ -44,7 +58,9 @@ public final class Slots {
 	 * Begin with the parameters of the application.
 	 * @param given their number
 	 */
-	public Slots(int given) {
+	public Slots(int given, Target target) {
+		this.hasLiterals = target.part() != Target.Part.NONE;
+		this.hasSession = this.hasLiterals && target.use() == Target.Use.STATEMENT;
 		for (int number = 1; number <= given; number++) {
 			this.slots.add(new Slot(number, null, null));
 		}
@@ -71,6 +87,9 @@ public final class Slots {
 	 * parameter, so equal expressions get equal SQL.
 	 */
 	public String constant(byte[] bytes) {
+		if (this.hasLiterals) {
+			return "x'" + HexFormat.of().formatHex(bytes) + "'";
+		}
 		return this.constants.computeIfAbsent(ByteBuffer.wrap(bytes), (key) -> add(new Slot(0, (none) -> bytes, null)));
 	}
 
@@ -84,13 +103,16 @@ public final class Slots {
 	}
 
 	public boolean isInUtc() {
-		return TimeValue.isUtc(zone());
+		return !this.hasSession && TimeValue.isUtc(zone());
 	}
 
 	/**
 	 * Return the SQL for the rules of the JVM's zone.
 	 */
 	public String zoneRules() {
+		if (this.hasSession) {
+			return SESSION_ZONE;
+		}
 		byte[] rules = Zones.table(zone());
 		this.zoneSlot = (this.zoneSlot != null) ? this.zoneSlot : add(new Slot(0, (none) -> rules, null));
 		return this.zoneSlot;
@@ -101,6 +123,9 @@ public final class Slots {
 	 * {@code dqlite_shift} takes.
 	 */
 	String currentOffset() {
+		if (this.hasSession) {
+			return SESSION_ZONE;
+		}
 		this.offsetSlot = (this.offsetSlot != null) ? this.offsetSlot
 				: add(new Slot(0, (none) -> Zones.table(offset()), null));
 		return this.offsetSlot;
@@ -110,7 +135,19 @@ public final class Slots {
 	 * Like {@link #currentOffset()}, as a modifier of SQLite's date functions.
 	 */
 	public String currentOffsetModifier() {
+		if (this.hasSession) {
+			return "((unixepoch(substr(dqlite_shift(dqlite_statement_time(), " + SESSION_ZONE
+					+ ", 'local'), 1, 19)) - unixepoch(substr(dqlite_statement_time(), 1, 19))) || ' seconds')";
+		}
 		return add(new Slot(0, (none) -> offset().getTotalSeconds() + " seconds", null));
+	}
+
+	/**
+	 * Return whether the SQL gets its zone and its clock from the connection that runs
+	 * it.
+	 */
+	boolean hasSession() {
+		return this.hasSession;
 	}
 
 	private static ZoneOffset offset() {

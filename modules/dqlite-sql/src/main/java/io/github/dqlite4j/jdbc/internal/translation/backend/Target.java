@@ -14,14 +14,17 @@ package io.github.dqlite4j.jdbc.internal.translation.backend;
  * @param rowLocks whether locks name their rows and keys; only for a statement
  * @param hasForms whether the leader has the {@code JavaFunctions}, and runs our
  * functions from a schema
+ * @param part the part of the schema that keeps the SQL, if it has the rules of a
+ * statement
  */
-public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, boolean rowLocks, boolean hasForms) {
+public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, boolean rowLocks, boolean hasForms,
+		Part part) {
 
 	/**
 	 * Create a target that sorts texts by code point.
 	 */
 	public Target(Use use) {
-		this(use, false, false, false, false);
+		this(use, false, false, false, false, Part.NONE);
 	}
 
 	/**
@@ -37,28 +40,45 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	 * SQLite}.
 	 */
 	public Target withSqliteRules() {
-		return new Target(this.use, true, this.unicodeOrder, this.rowLocks, this.hasForms);
+		return new Target(this.use, true, this.unicodeOrder, this.rowLocks, this.hasForms, this.part);
 	}
 
 	/**
 	 * Return this target with a value of the option {@code unicodeOrder}.
 	 */
 	public Target withUnicodeOrder(boolean option) {
-		return new Target(this.use, this.keepsSqliteRules, option, this.rowLocks, this.hasForms);
+		return new Target(this.use, this.keepsSqliteRules, option, this.rowLocks, this.hasForms, this.part);
 	}
 
 	/**
 	 * Return this target for a connection with or without row locks.
 	 */
 	public Target withRowLocks(boolean offered) {
-		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, offered, this.hasForms);
+		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, offered, this.hasForms, this.part);
 	}
 
 	/**
 	 * Return this target for a leader that {@linkplain #hasForms has forms} or not.
 	 */
 	public Target withForms(boolean offered) {
-		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, this.rowLocks, offered);
+		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, this.rowLocks, offered, this.part);
+	}
+
+	/**
+	 * Return this target of statements for an expression that the schema keeps. No option
+	 * of a connection applies there, and a leader of an earlier release gets the same
+	 * SQL, which is refused if it needs a newer one.
+	 */
+	public Target in(Part holder) {
+		return new Target(this.use, false, false, false, this.use == Use.STATEMENT, holder);
+	}
+
+	/**
+	 * Return whether the SQL is for the schema, by any rules. It then has no conditions
+	 * for indexes, and looks for no old spellings.
+	 */
+	public boolean isInSchema() {
+		return this.part != Part.NONE || isDefinition();
 	}
 
 	/**
@@ -96,7 +116,7 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	 * answer.
 	 */
 	public boolean failsClosed() {
-		return runsOnWrites() && !this.keepsSqliteRules;
+		return runsOnWrites() && !this.keepsSqliteRules || this.use == Use.OTHER_ENGINE && this.part != Part.NONE;
 	}
 
 	/**
@@ -108,10 +128,11 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	}
 
 	/**
-	 * Return whether this is a CHECK or a generated column, which can have no subquery.
+	 * Return whether this is an expression on one row, which can have no subquery.
 	 */
 	public boolean isInTable() {
-		return this.use == Use.TABLE || this.use == Use.SQLITE_TABLE;
+		return this.use == Use.TABLE || this.use == Use.SQLITE_TABLE
+				|| this.part != Part.NONE && this.part != Part.TRIGGER;
 	}
 
 	public boolean isTrigger() {
@@ -124,8 +145,28 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	public boolean isStored() {
 		return switch (this.use) {
 			case VIEW, DEFAULT, TRIGGER, TABLE, INDEX -> true;
-			default -> false;
+			default -> this.part != Part.NONE;
 		};
+	}
+
+	/**
+	 * The part of the schema that keeps an expression.
+	 */
+	public enum Part {
+
+		/** None: it is in a statement. */
+		NONE,
+
+		CHECK, GENERATED_COLUMN, INDEX, TRIGGER;
+
+		/**
+		 * Return whether its result is stored, so that it can use neither the clock nor
+		 * the zone of a session.
+		 */
+		public boolean dependsOnlyOnRow() {
+			return this == GENERATED_COLUMN || this == INDEX;
+		}
+
 	}
 
 	/**

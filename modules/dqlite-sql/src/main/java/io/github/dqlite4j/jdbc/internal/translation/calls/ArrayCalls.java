@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
@@ -20,7 +22,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
-import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.KeySets;
@@ -29,7 +30,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The functions and comparisons that take arrays.
@@ -148,7 +148,7 @@ public final class ArrayCalls {
 		if (array.known() == null && !array.is(Kind.ARRAY)) {
 			throw Unsupported.of("ANY or ALL of a value that is no array", "Declare its column like text[]");
 		}
-		if (array.column() != null && this.context.target().use() == Target.Use.TABLE) {
+		if (array.column() != null && this.context.target().isInTable()) {
 			throw Unsupported.of("ANY or ALL of the array " + array.column().name() + " in a CHECK or generated column",
 					"Test it in a trigger before INSERT OR UPDATE: "
 							+ "IF NOT (new.a = ANY (new.b)) THEN RAISE EXCEPTION '…'; END IF");

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.CalendarPattern;
@@ -15,7 +17,6 @@ import io.github.dqlite4j.jdbc.internal.functions.CalendarSql;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TimeFormat;
-import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -35,7 +36,6 @@ import io.github.dqlite4j.jdbc.internal.translation.time.CalendarTimes;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The functions of dates and times that SQLite lacks.
@@ -205,8 +205,7 @@ public final class TimeCalls {
 		if (literal == null) {
 			return this.context.derive(zone, (given) -> zoneTable(TypedText.plain(given).toString()));
 		}
-		byte[] table = zoneTable(literal);
-		return this.context.slots().add(new Slot(0, (none) -> table, null));
+		return this.context.slots().constant(zoneTable(literal));
 	}
 
 	private static byte[] zoneTable(String zone) throws SQLException {

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
@@ -18,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Coercions;
 import io.github.dqlite4j.jdbc.internal.translation.json.BareNumbers;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
@@ -39,7 +42,6 @@ import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparison;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Brings operands into forms that the engine compares by value.
@@ -139,6 +141,15 @@ public final class Comparisons {
 	}
 
 	private static List<String> decimals(Context context, List<Value> operands, boolean orders) throws SQLException {
+		if (context.target().part() != Target.Part.NONE && operands.getFirst().isWide()
+				&& operands.stream()
+					.skip(1)
+					.map(StoredDecimals::literal)
+					.allMatch((each) -> each != null && each.signum() == 0)) {
+			// the nearest double has the same sign, so any SQLite can run the usual a >=
+			// 0
+			return operands.stream().map((each) -> each.isWide() ? DecimalTexts.nearest(each.sql()) : "0").toList();
+		}
 		boolean inHand = operands.stream().allMatch((value) -> value.known() != null);
 		boolean onlyDigits = operands.stream().allMatch((value) -> value.is(Form.DIGITS) || value.known() != null);
 		boolean asStored = !orders && !inHand && areWholeDigits(operands);

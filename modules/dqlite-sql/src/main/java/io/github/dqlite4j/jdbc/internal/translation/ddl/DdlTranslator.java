@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
@@ -20,13 +22,13 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates a definition that is in the spelling of SQLite, but for its expressions, its
@@ -43,10 +45,11 @@ public final class DdlTranslator {
 
 	/**
 	 * Create the translator of one definition.
+	 * @param statements the target of the connection's statements
 	 */
-	public DdlTranslator(Catalog catalog) {
+	public DdlTranslator(Catalog catalog, Target statements) {
 		this.catalog = catalog;
-		this.stored = new StoredSql(catalog);
+		this.stored = new StoredSql(catalog, statements);
 	}
 
 	/**

@@ -69,7 +69,7 @@ public final class IndexConditions {
 	 */
 	public static Map<Expression, IndexConditions> in(Context context, Scope scope, Expression filter)
 			throws SQLException {
-		if (context.isDefinition() || filter.walk().stream().anyMatch((part) -> namesAggregate(scope, part))) {
+		if (context.isInSchema() || filter.walk().stream().anyMatch((part) -> namesAggregate(scope, part))) {
 			return Map.of();
 		}
 		Map<Expression, IndexConditions> tests = new IdentityHashMap<>();

@@ -65,6 +65,9 @@ public final class JsonOperators {
 		if (!context.isQueryOrWrite()) {
 			return context.failsClosed() ? withoutBlanks(context, operands) : null;
 		}
+		if (context.target().isInTable()) {
+			return withoutBlanks(context, operands);
+		}
 		SqlType type = SqlType.of(Kind.JSON).copiedIf(CopiedValues.occurIn(operands));
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
@@ -225,7 +228,7 @@ public final class JsonOperators {
 	 * Return {@code =} or {@code <>} of documents, or {@code null} for any other test.
 	 */
 	public static @Nullable String compare(Context context, Value left, String operator, Value right) {
-		if (!context.isQueryOrWrite()) {
+		if (!context.isQueryOrWrite() || context.target().isInTable()) {
 			return null;
 		}
 		if (!operator.equals("=") && !operator.equals("<>") || !areDocuments(List.of(left, right))

@@ -75,7 +75,7 @@ public final class Context {
 		this.catalog = catalog;
 		this.target = target;
 		this.arguments = arguments;
-		this.slots = new Slots(arguments.count());
+		this.slots = new Slots(arguments.count(), target);
 		this.backend = Backend.of(target, this.slots);
 		this.sequences = new SequenceUses(arguments.count());
 		this.environment = environment.apply(this);
@@ -232,6 +232,10 @@ public final class Context {
 
 	public boolean isDefinition() {
 		return this.target.isDefinition();
+	}
+
+	public boolean isInSchema() {
+		return this.target.isInSchema();
 	}
 
 	/**

@@ -90,7 +90,7 @@ public final class JoinKeys {
 	 */
 	public static void put(Context context, Splice text, Scope scope, Query.From from, @Nullable Expression where,
 			List<Query.Item> items) throws SQLException {
-		if (context.isDefinition() || from.sources().isEmpty()) {
+		if (context.isInSchema() || from.sources().isEmpty()) {
 			return;
 		}
 		JoinKeys keys = new JoinKeys(context, scope, from, items, new JoinGraph(context.analysis(), from, where));

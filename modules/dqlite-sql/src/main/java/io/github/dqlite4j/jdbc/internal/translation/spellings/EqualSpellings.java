@@ -73,7 +73,7 @@ public final class EqualSpellings {
 	 * of a kind stores.
 	 */
 	public static boolean isOther(Context context, Value.Known known, Kind kind) {
-		if (context.isDefinition()) {
+		if (context.isInSchema()) {
 			return false;
 		}
 		if (known.parameter() > 0) {

@@ -40,7 +40,7 @@ public final class KeptSpellings {
 
 	public KeptSpellings(Context context, @Nullable Table table) {
 		this.context = context;
-		this.table = context.isDefinition() ? null : table;
+		this.table = context.isInSchema() ? null : table;
 	}
 
 	public static <T> Map<String, T> byName() {

@@ -7,9 +7,12 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.translation.backend.PlainSqlite;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.backend.TimeForm;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -18,7 +21,6 @@ import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparison;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.type.TemporalText;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the operands of each {@link TimeComparison}, so that it also finds the rows that
@@ -49,6 +51,11 @@ public final class TimeOperands {
 	public List<String> forms(List<Value> operands) throws SQLException {
 		// a join of dates keeps its indexes
 		boolean joins = operands.stream().allMatch((value) -> value.column() != null);
+		if (joins && this.context.target().part() != Target.Part.NONE
+				&& operands.stream().map(Value::kind).distinct().count() == 1) {
+			// stored times of one kind sort as texts, so any SQLite can run this
+			return operands.stream().map(Value::sql).toList();
+		}
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
 			String main = (joins && this.times.form() == TimeForm.DATE) ? value.sql() : countsOffset(value, operands)
@@ -57,7 +64,7 @@ public final class TimeOperands {
 			forms.add(
 					(other != null) ? "CASE WHEN " + isOtherRow() + " THEN " + other + " ELSE " + main + " END" : main);
 		}
-		return (this.subject == null || this.context.isDefinition()) ? forms
+		return (this.subject == null || this.context.isInSchema()) ? forms
 				: besideNumbers(this.subject, operands, forms);
 	}
 
@@ -96,7 +103,8 @@ public final class TimeOperands {
 	 */
 	public @Nullable String other(Value value, UnaryOperator<Object> edge) throws SQLException {
 		Value rows = this.subject;
-		if (rows == null || rows.column() == null || !TimeComparison.isInHand(value) || value.is(Kind.NULL)) {
+		if (rows == null || rows.column() == null || !TimeComparison.isInHand(value) || value.is(Kind.NULL)
+				|| this.context.target().part() != Target.Part.NONE) {
 			return null;
 		}
 		if (rows.is(Kind.INSTANT) && this.times.form() == TimeForm.UTC) {

@@ -36,7 +36,7 @@ public final class UnconvertedDates {
 	}
 
 	public static boolean apply(Context context, Value column, Value literal, boolean orders) {
-		return column.column() != null && column.kind().isTemporal() && !context.isDefinition()
+		return column.column() != null && column.kind().isTemporal() && !context.isInSchema()
 				&& TimeLiterals.standard(literal) != literal
 				&& (!orders || !column.is(Kind.INSTANT) && SORTABLE.matcher(String.valueOf(literal.text())).matches());
 	}

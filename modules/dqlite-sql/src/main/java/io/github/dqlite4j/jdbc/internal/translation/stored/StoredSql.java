@@ -4,6 +4,8 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
@@ -11,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
+import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -21,10 +24,14 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.backend.PlainSqlite;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Part;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Use;
 import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import io.github.dqlite4j.jdbc.internal.translation.calls.SequenceCalls;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
+import io.github.dqlite4j.jdbc.internal.translation.model.Arguments;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
@@ -38,7 +45,7 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * Translates the expressions that a schema keeps. The result has only the functions that
@@ -50,14 +57,105 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredSql {
 
+	/**
+	 * What a CHECK with the zone or the clock begins with. It lets rows pass that were
+	 * accepted at another time.
+	 */
+	public static final String UNLESS_RECHECKED = "dqlite_is_recheck() OR ";
+
+	private static final List<String> OF_SESSION = List.of("dqlite_session_zone", "dqlite_transaction_time",
+			"dqlite_statement_time");
+
+	private static final List<String> CLOCK_WORDS = List.of("CURRENT_TIMESTAMP", "CURRENT_DATE", "CURRENT_TIME");
+
 	private final Catalog catalog;
+
+	private final Target statements;
 
 	private @Nullable Doubt doubt;
 
 	private boolean repeats;
 
-	public StoredSql(Catalog catalog) {
+	/**
+	 * Create the translator of one definition.
+	 * @param statements the target of the connection's statements
+	 */
+	public StoredSql(Catalog catalog, Target statements) {
 		this.catalog = catalog;
+		this.statements = statements;
+	}
+
+	/**
+	 * Return the context for one expression or statement in a part of the schema. Give
+	 * what the rules make of it to {@link #finished}.
+	 */
+	public Context context(Part part) {
+		return StatementEnvironment.newContext(this.catalog, this.statements.in(part), Arguments.none());
+	}
+
+	/**
+	 * Translate an expression on one row like that of a statement.
+	 * @param written as the application has written it, or the {@link StoredExpression}
+	 * that it has become
+	 * @param column the generated column, or {@code null}
+	 * @return the text to store in place of {@code written.place()}
+	 */
+	public String ofRow(Part part, StoredExpression written, Table table, Table.@Nullable Column column)
+			throws SQLException {
+		String original = written.meant();
+		String quoted = Placeholders.numbered(original, true);
+		Expression expression = StatementParser.expression(DialectRewriter.expression(quoted));
+		if (expression == null) {
+			return quoted;
+		}
+		Context context = StatementEnvironment.newContext(new LabelsOfColumns(table, this.catalog),
+				this.statements.in(part), Arguments.none());
+		Expressions expressions = new Expressions(context, scope(table));
+		Value value = (column != null) ? expressions.toStore(expression, column.type())
+				: expressions.orArray(expression);
+		String sql = finished(context,
+				(column != null) ? ArrayValues.stored(context, value, column.type(), column.fullName()) : value.sql(),
+				written.translation());
+		if (part == Part.CHECK && usesAny(sql, OF_SESSION)) {
+			sql = UNLESS_RECHECKED + "(" + sql + ")";
+		}
+		return sql.equals(quoted) ? quoted : StoredExpression.of(original, sql);
+	}
+
+	/**
+	 * Return what the rules have made of a text if its part of the schema can keep it,
+	 * and note their doubt.
+	 * @param written the text, for messages
+	 */
+	public String finished(Context context, String sql, Place written) throws SQLException {
+		note(context, written);
+		Intervals.requireNoneLeft(sql);
+		Part part = context.target().part();
+		String subject = switch (part) {
+			case CHECK -> "a CHECK";
+			case GENERATED_COLUMN -> "a generated column";
+			case INDEX -> "an index";
+			default -> "a trigger";
+		};
+		String shown = Place.shown(written.text());
+		if (part.dependsOnlyOnRow()
+				&& (usesAny(sql, OF_SESSION) || usesAny(sql, CLOCK_WORDS) || PlainSqlite.lacksZone(sql))) {
+			throw SqlErrors.syntax("The expression " + shown + " of " + subject
+					+ " is not immutable: it depends on the clock, or on the time zone of the session. "
+					+ "Name a zone, as in made AT TIME ZONE 'UTC'", SqlState.INVALID_OBJECT_DEFINITION);
+		}
+		if (PlainSqlite.lacksZone(sql) || !context.slots().isEmpty()) {
+			throw Unsupported.of("On this engine, the local time in " + shown + " of " + subject,
+					"Run the JVM in UTC, or use only TIMESTAMP WITH TIME ZONE there");
+		}
+		if (context.target().isInTable() && usesAny(sql, List.of("SELECT"))) {
+			throw Unsupported.of("In " + subject + ", " + shown + ", which needs a subquery,", "Do that in a trigger");
+		}
+		return sql;
+	}
+
+	private static boolean usesAny(String sql, List<String> words) {
+		return SqlTokens.all(sql).stream().anyMatch((token) -> words.stream().anyMatch(token::is));
 	}
 
 	/**
@@ -338,6 +436,29 @@ public final class StoredSql {
 	public interface Trial {
 
 		void run() throws SQLException;
+
+	}
+
+	/**
+	 * The catalog for an expression on one row. Its table may have newer labels than the
+	 * schema.
+	 */
+	private record LabelsOfColumns(Table row, Catalog schema) implements Catalog {
+
+		@Override
+		public @Nullable Table table(@Nullable String schemaName, String name) {
+			return null;
+		}
+
+		@Override
+		public List<String> labels(String type) throws SQLException {
+			for (Table.Column column : this.row.columns()) {
+				if (type.equalsIgnoreCase(column.enumName()) && !column.labels().isEmpty()) {
+					return column.labels();
+				}
+			}
+			return this.schema.labels(type);
+		}
 
 	}
 

@@ -75,7 +75,7 @@ public final class PaddedTexts {
 	 * Return the n of a {@code CHAR(n)} whose blanks are ignored, and otherwise 0.
 	 */
 	private static int width(Context context, Value value) {
-		return (value.column() != null && !context.isDefinition() && isPadded(value.column())
+		return (value.column() != null && !context.isInSchema() && isPadded(value.column())
 				&& value.type().size() <= WIDEST) ? Math.max(value.type().size(), 0) : 0;
 	}
 

@@ -4,18 +4,20 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.backend.TimeForm;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compares times by their value: it chooses one spelling for all operands, in which texts
@@ -98,9 +100,12 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 					(given) -> edge.apply(spelled(given, this.form == TimeForm.UTC)));
 		}
 		if (this.form == TimeForm.DATE) {
-			return mayHaveTime(value) ? "CASE typeof(" + value.sql() + ") WHEN 'text' THEN "
-					+ CopiedValues.ifValid(value, "substr(" + value.sql() + ", 1, " + TimeValue.DATE_LENGTH + ")")
-					+ " ELSE " + value.sql() + " END" : value.sql();
+			return (mayHaveTime(value) && this.context.target().part() == Target.Part.NONE)
+					? "CASE typeof(" + value.sql() + ") WHEN 'text' THEN "
+							+ CopiedValues.ifValid(value,
+									"substr(" + value.sql() + ", 1, " + TimeValue.DATE_LENGTH + ")")
+							+ " ELSE " + value.sql() + " END"
+					: value.sql();
 		}
 		// SQLite's datetime() has whole seconds, like its CURRENT_TIMESTAMP
 		if (value.is(Form.NOW)

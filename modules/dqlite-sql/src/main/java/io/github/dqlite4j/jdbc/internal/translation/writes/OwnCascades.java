@@ -27,7 +27,7 @@ public final class OwnCascades {
 	 * Return whether the count or the rows of a DELETE could be wrong.
 	 */
 	public static boolean affect(Context context, Statement.Change delete, Table table) throws SQLException {
-		if (context.isDefinition() || !table.hasRowid() || table.column("_rowid_") != null
+		if (context.isInSchema() || !table.hasRowid() || table.column("_rowid_") != null
 				|| findsOneRow(delete.where(), table)) {
 			return false;
 		}

@@ -33,7 +33,7 @@ final class SearchingTriggers {
 	 * @param verb {@code INSERT} or {@code UPDATE}
 	 */
 	SearchingTriggers(Context context, @Nullable Table table, String verb) {
-		this.lock = (table != null && context.target().rowLocks() && !context.isDefinition()
+		this.lock = (table != null && context.target().rowLocks() && !context.isInSchema()
 				&& table.otherTriggers().stream().anyMatch((trigger) -> searches(trigger, table.name(), verb)))
 						? "dqlite_lock_key('UPDATE', 'WAIT', " + KEYS_OF_TABLES + ", "
 								+ table.name().toLowerCase(Locale.ROOT).hashCode() + ")"

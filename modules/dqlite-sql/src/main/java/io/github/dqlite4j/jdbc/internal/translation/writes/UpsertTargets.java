@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -16,11 +18,11 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the key and the condition of an upsert as the table's unique indexes have them,
@@ -102,7 +104,8 @@ public final class UpsertTargets {
 	 */
 	private static @Nullable Expression stored(Expression part, Table table, boolean condition) {
 		try {
-			return StatementParser.expression(new StoredSql(Catalog.NONE).ofIndex(part, table, true, condition));
+			return StatementParser.expression(
+					new StoredSql(Catalog.NONE, Target.ofStatements(false)).ofIndex(part, table, true, condition));
 		}
 		catch (SQLException ex) {
 			return null;
@@ -119,7 +122,8 @@ public final class UpsertTargets {
 			String missing = column.place().text() + " IS NULL";
 			String value = "ifnull(" + column.place().text() + ", 0)";
 			Expression wide = StoredDecimals.occurIn(column, table) ? StatementParser.expression(value) : null;
-			value = (wide != null) ? new StoredSql(Catalog.NONE).ofIndex(wide, table, true, false) : value;
+			value = (wide != null)
+					? new StoredSql(Catalog.NONE, Target.ofStatements(false)).ofIndex(wide, table, true, false) : value;
 			terms.addAll(List.of(Table.signature(missing), Table.signature(value)));
 			pairs.add(missing + ", " + value);
 		}
