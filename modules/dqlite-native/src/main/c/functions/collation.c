@@ -1,6 +1,5 @@
 #include "collation.h"
 
-#include "characters.h"
 #include "collation_table.h"
 
 /* An element is rank << VARIANT_BITS | variant. */
@@ -10,7 +9,7 @@ enum level { LETTERS, ACCENTS, VARIANTS, CODE_POINTS };
 
 struct cursor {
 	struct reader text;
-	bool folds;
+	enum folding folding;
 	int32_t point;
 	const uint16_t *elements; /* those of the point that are left; they end with 0 */
 };
@@ -33,12 +32,6 @@ static const uint16_t *elements_of(int32_t point)
 	return (point >= 0x2070 && point < 0x2c00) || (point >= 0x1f000 && point < 0x20000) ? symbol : letter;
 }
 
-static int32_t take_folded(struct cursor *c)
-{
-	const int32_t point = take_point(&c->text);
-	return c->folds && point < 0x80 ? ascii_lower((char)point) : point;
-}
-
 static bool take_pair(struct reader *r, const char *bytes)
 {
 	const bool found = bytes_left(r) >= 2 && memcmp(r->at, bytes, 2) == 0;
@@ -49,7 +42,7 @@ static bool take_pair(struct reader *r, const char *bytes)
 /* A Cyrillic i with a breve and a Catalan l with a middle dot count as one character. */
 static int32_t take_contracted(struct cursor *c)
 {
-	const int32_t point = take_folded(c);
+	const int32_t point = take_folded(&c->text, c->folding);
 	if ((point == 0x418 || point == 0x438) && take_pair(&c->text, "\xcc\x86")) {
 		return point + 1;
 	}
@@ -63,7 +56,7 @@ static int32_t take_contracted(struct cursor *c)
 static int32_t next_weight(struct cursor *c, enum level level)
 {
 	if (level == CODE_POINTS) {
-		return c->text.at < c->text.end ? 1 + take_folded(c) : 0;
+		return c->text.at < c->text.end ? 1 + take_folded(&c->text, c->folding) : 0;
 	}
 	for (;;) {
 		while (c->elements == NULL || *c->elements == 0) {
@@ -97,15 +90,48 @@ static int equal_ascii(const char *first, const char *second, int size)
 	return count > 0 ? count - 1 : 0;
 }
 
-static int compare(bool folds, int first_size, const char *first, int second_size, const char *second)
+/*
+ * Decides by the first letters of ASCII that differ in more than their case, or returns 0. No character of ASCII continues another one
+ * or ends a contraction, so what lies before them has the same letters in both texts.
+ */
+static int compare_ascii(int first_size, const unsigned char *first, int second_size, const unsigned char *second)
+{
+	const int size = first_size < second_size ? first_size : second_size;
+	for (int i = 0; i < size; i++) {
+		if (first[i] != second[i]) {
+			if ((first[i] | second[i]) >= 0x80) {
+				return 0;
+			}
+			const int a = table[first[i]][0] >> VARIANT_BITS;
+			const int b = table[second[i]][0] >> VARIANT_BITS;
+			if (a != b || a == 0) {
+				return a == 0 || b == 0 ? 0 : a - b;
+			}
+			if (i + 1 < size && (first[i + 1] | second[i + 1]) >= 0x80) {
+				return 0;
+			}
+		}
+	}
+	if (first_size == second_size) {
+		return 0;
+	}
+	const unsigned char next = first_size > size ? first[size] : second[size];
+	return next < 0x80 && table[next][0] != 0 ? first_size - second_size : 0;
+}
+
+static int compare(enum folding folding, int first_size, const char *first, int second_size, const char *second)
 {
 	if (first_size == 0 || second_size == 0 || (first_size == second_size && memcmp(first, second, (size_t)first_size) == 0)) {
 		return first_size - second_size;
 	}
+	const int quick = compare_ascii(first_size, (const unsigned char *)first, second_size, (const unsigned char *)second);
+	if (quick != 0) {
+		return quick;
+	}
 	const int start = equal_ascii(first, second, first_size < second_size ? first_size : second_size);
 	for (enum level level = LETTERS; level <= CODE_POINTS; level++) {
-		struct cursor a = { .text = { first + start, first + first_size }, .folds = folds };
-		struct cursor b = { .text = { second + start, second + second_size }, .folds = folds };
+		struct cursor a = { .text = { first + start, first + first_size }, .folding = folding };
+		struct cursor b = { .text = { second + start, second + second_size }, .folding = folding };
 		int32_t weight;
 		do {
 			weight = next_weight(&a, level);
@@ -121,11 +147,17 @@ static int compare(bool folds, int first_size, const char *first, int second_siz
 int unicode_collation(void *unused, int first_size, const void *first, int second_size, const void *second)
 {
 	(void)unused;
-	return compare(false, first_size, first, second_size, second);
+	return compare(FOLDS_NOTHING, first_size, first, second_size, second);
 }
 
 int unicode_nocase_collation(void *unused, int first_size, const void *first, int second_size, const void *second)
 {
 	(void)unused;
-	return compare(true, first_size, first, second_size, second);
+	return compare(FOLDS_ASCII, first_size, first, second_size, second);
+}
+
+int citext_collation(void *unused, int first_size, const void *first, int second_size, const void *second)
+{
+	(void)unused;
+	return compare(FOLDS_ALL, first_size, first, second_size, second);
 }

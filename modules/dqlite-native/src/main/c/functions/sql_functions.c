@@ -1,6 +1,5 @@
 #include "sql_functions.h"
 
-#include "collation.h"
 #include "conversions.h"
 #include "decimal_functions.h"
 #include "decimal_sums.h"
@@ -9,11 +8,12 @@
 #include "function_calls.h"
 #include "json_containment.h"
 #include "regex_matcher.h"
+#include "session_functions.h"
 #include "text_functions.h"
 #include "time_functions.h"
 
-/* No stored schema may use them, because other builds of SQLite could not work with it. */
-enum { FLAGS = SQLITE_UTF8 | SQLITE_DIRECTONLY };
+/* An index may store their answers, so none of them ever changes. */
+enum { FLAGS = SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_INNOCUOUS };
 
 struct function {
 	const char *name;
@@ -51,7 +51,6 @@ static const struct function functions[] = {
 	{ "dqlite_md5", 1, 1, sql_md5 },
 	{ "dqlite_sha256", 1, 1, sql_sha256 },
 	{ "dqlite_convert", 4, 3, sql_convert },
-	{ "dqlite_now", 0, 0, sql_now },
 	{ "dqlite_shift", 3, 3, sql_shift },
 	{ "dqlite_microseconds", 2, 2, sql_microseconds },
 	{ "dqlite_add_interval", 6, 5, sql_add_interval },
@@ -81,7 +80,7 @@ static int register_sum(sqlite3 *conn, const char *name, void (*last)(sqlite3_co
 {
 	int rv = SQLITE_OK;
 	for (int arguments = 1; arguments <= 2 && rv == SQLITE_OK; arguments++) {
-		rv = sqlite3_create_window_function(conn, name, arguments, FLAGS | SQLITE_DETERMINISTIC, NULL, sum_add, last, current,
+		rv = sqlite3_create_window_function(conn, name, arguments, FLAGS, NULL, sum_add, last, current,
 						    sum_remove, NULL);
 	}
 	return rv;
@@ -91,14 +90,12 @@ int sql_functions_register(sqlite3 *conn)
 {
 	int rv = sqlite3_create_function(conn, "dqlite_fail", 2, FLAGS, NULL, fail, NULL, NULL);
 	for (size_t i = 0; i < sizeof functions / sizeof *functions && rv == SQLITE_OK; i++) {
-		rv = sqlite3_create_function(conn, functions[i].name, functions[i].arguments, FLAGS | SQLITE_DETERMINISTIC,
+		rv = sqlite3_create_function(conn, functions[i].name, functions[i].arguments, FLAGS,
 					     (void *)&functions[i], call, NULL, NULL);
 	}
 	rv = rv == SQLITE_OK ? register_sum(conn, "dqlite_sum", sum_last, sum_current) : rv;
 	rv = rv == SQLITE_OK ? register_sum(conn, "dqlite_avg", average_last, average_current) : rv;
-	rv = rv == SQLITE_OK ? decimal_variances_register(conn, FLAGS | SQLITE_DETERMINISTIC) : rv;
-	rv = rv == SQLITE_OK ? double_aggregates_register(conn, FLAGS | SQLITE_DETERMINISTIC) : rv;
-	rv = rv == SQLITE_OK ? sqlite3_create_collation(conn, "dqlite_unicode", SQLITE_UTF8, NULL, unicode_collation) : rv;
-	rv = rv == SQLITE_OK ? sqlite3_create_collation(conn, "dqlite_unicode_nocase", SQLITE_UTF8, NULL, unicode_nocase_collation) : rv;
-	return rv == SQLITE_OK ? sqlite3_create_collation(conn, "dqlite_decimal", SQLITE_UTF8, NULL, decimal_collation) : rv;
+	rv = rv == SQLITE_OK ? decimal_variances_register(conn, FLAGS) : rv;
+	rv = rv == SQLITE_OK ? double_aggregates_register(conn, FLAGS) : rv;
+	return rv == SQLITE_OK ? session_functions_register(conn) : rv;
 }

@@ -2,12 +2,8 @@
 
 #include <endian.h>
 #include <stdlib.h>
-#include <time.h>
 
 #include "time_text.h"
-
-/* With a negative key, SQLite keeps a value for all calls in one execution of a statement. */
-enum { NOW_KEY = -0x64716c34 };
 
 enum { ZONE_ARGUMENT = 1, ENTRY_SIZE = 8, OFFSET_BITS = 20, OFFSET_BIAS = 1 << 19 };
 
@@ -134,24 +130,9 @@ bool bound_of_time(sqlite3_context *context, struct reader text, bool is_last)
 	return true;
 }
 
-void sql_now(sqlite3_context *context, sqlite3_value **arguments)
+void return_instant(sqlite3_context *context, int64_t micros)
 {
-	(void)arguments;
-	if (sqlite3_get_auxdata(context, NOW_KEY) == NULL) {
-		struct moment *first = sqlite3_malloc(sizeof *first);
-		if (first != NULL) {
-			struct timespec clock;
-			clock_gettime(CLOCK_REALTIME, &clock);
-			*first = (struct moment){ clock.tv_sec, (int)(clock.tv_nsec / 1000 * 1000) };
-			sqlite3_set_auxdata(context, NOW_KEY, first, sqlite3_free);
-		}
-	}
-	const struct moment *now = sqlite3_get_auxdata(context, NOW_KEY);
-	if (now == NULL) {
-		sqlite3_result_error_nomem(context);
-	} else {
-		return_part(context, *now, 0, TIMESTAMP_LENGTH + 1);
-	}
+	return_part(context, (struct moment){ micros / MICROS_PER_SECOND, (int)(micros % MICROS_PER_SECOND) * 1000 }, 0, TIMESTAMP_LENGTH + 1);
 }
 
 static struct transition transition(struct zone zone, size_t i)

@@ -12,7 +12,8 @@ const struct refusal *convert_time(sqlite3_context *context, struct reader text,
 /* Makes a bound of all spellings of a stored time or timestamp the result. Returns false if the text is none. */
 bool bound_of_time(sqlite3_context *context, struct reader text, bool is_last);
 
-void sql_now(sqlite3_context *context, sqlite3_value **arguments);
+/* Makes the stored form of so many microseconds since 1970 the result. */
+void return_instant(sqlite3_context *context, int64_t micros);
 
 /* The class Zones of the driver describes the table of a zone. */
 void sql_shift(sqlite3_context *context, sqlite3_value **arguments);

@@ -42,9 +42,26 @@ static void rowsForgetTrees(sqlite3 *db)
 	db->pRowWatcher->trees = NULL;
 }
 
+/* This destructor marks a collation whose argument is a struct known_collation. */
+static void rowsKeepCollation(void *collation)
+{
+	(void)collation;
+}
+
+int btree_rows_add_collation(sqlite3 *db, const struct known_collation *collation)
+{
+	return sqlite3_create_collation_v2(db, collation->name, SQLITE_UTF8, (void *)collation, collation->compare, rowsKeepCollation);
+}
+
+static const struct known_collation *rowsOwnCollation(const CollSeq *collation)
+{
+	return collation->xDel == rowsKeepCollation ? collation->pUser : NULL;
+}
+
 static bool rowsIsKnownCollation(const CollSeq *collation)
 {
-	return collation == NULL || collation->xCmp == binCollFunc || collation->xCmp == nocaseCollatingFunc || collation->xCmp == rtrimCollFunc;
+	return collation == NULL || collation->xCmp == binCollFunc || collation->xCmp == nocaseCollatingFunc || collation->xCmp == rtrimCollFunc ||
+	       rowsOwnCollation(collation) != NULL;
 }
 
 static bool rowsHasKnownCollations(const struct watched_tree *tree)
@@ -156,6 +173,11 @@ static u64 rowsMix(u64 hash, u64 word)
 	return hash ^ hash >> 32;
 }
 
+uint64_t btree_rows_mix(uint64_t hash, uint64_t word)
+{
+	return rowsMix(hash, word);
+}
+
 /* NOCASE looks at nothing behind a zero but the length. */
 static u64 rowsMixBytes(u64 hash, const char *bytes, int length, bool folds)
 {
@@ -184,6 +206,10 @@ static u64 rowsMixValue(u64 hash, const Mem *value, const CollSeq *collation)
 	}
 	const bool is_text = (value->flags & MEM_Str) != 0;
 	const bool collates = is_text && collation != NULL;
+	const struct known_collation *own = collates ? rowsOwnCollation(collation) : NULL;
+	if (own != NULL && own->mix != NULL) {
+		return own->mix(rowsMix(hash, SQLITE_TEXT), value->n > 0 ? value->z : "", value->n);
+	}
 	int length = value->n;
 	while (collates && collation->xCmp == rtrimCollFunc && length > 0 && value->z[length - 1] == ' ') {
 		length--;

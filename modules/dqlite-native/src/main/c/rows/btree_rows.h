@@ -94,6 +94,19 @@ struct connection_counts {
 /* Gives a connection the functions of btree_locks_impl.h. It needs no watcher for them. */
 int btree_rows_add_functions(struct sqlite3 *db);
 
+/* A collation whose texts can be keys. A unique index with any other one, apart from those of SQLite, takes the whole lock. */
+struct known_collation {
+	const char *name;
+	int (*compare)(void *unused, int first_size, const void *first, int second_size, const void *second);
+	/* Adds a text to a hash by btree_rows_mix, in the same way for equal ones. NULL if only the same bytes are equal. */
+	uint64_t (*mix)(uint64_t hash, const char *text, int length);
+};
+
+/* The struct outlasts the connection. */
+int btree_rows_add_collation(struct sqlite3 *db, const struct known_collation *collation);
+
+uint64_t btree_rows_mix(uint64_t hash, uint64_t word);
+
 /* No statement may be running. NULL removes the watcher, which must be done before the connection is closed. */
 void btree_rows_watch(struct sqlite3 *db, struct row_watcher *watcher);
 

@@ -114,6 +114,7 @@ void client_statement_ended(struct leader *leader)
 	if (!is_gone(leader) && !is_reader(g)) {
 		temporary_tables_limit(g);
 	}
+	session_statement_ended(leader->conn);
 	client->in_transaction = !sqlite3_get_autocommit(leader->conn);
 	client->has_locks = sqlite3_txn_state(leader->conn, NULL) != SQLITE_TXN_NONE;
 	if (!client->has_locks) {

@@ -7,6 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "client_clock.h"
 #include "client_machine.h"
 #include "commit_outcome.h"
 #include "hooks/commits/data_quota.h"
@@ -39,6 +40,7 @@ struct client {
 	struct outcome_barrier barrier;
 	bool may_idle;
 	uint64_t lock_wait; /* the longest that it wants to wait for the write lock, or UINT64_MAX if it has not said */
+	struct told_by_client told;
 	uint64_t connected_at;
 	struct vfsMainFile *file; /* while it has a database */
 	struct streamed_dump *dump; /* while it is sent one, or NULL */

@@ -25,7 +25,9 @@ enum {
 	FEATURE_RECEIPTS = 8,
 	FEATURE_SECOND_FUNCTIONS = 16,
 	FEATURE_ROW_LOCKS = 32,
-	FEATURE_ID_CEILINGS = 64
+	FEATURE_ID_CEILINGS = 64,
+	FEATURE_FORMS = 128,
+	FEATURE_FORMS_EVERYWHERE = 256
 };
 
 /* Returns NULL unless the connection has a database. */
@@ -208,6 +210,14 @@ void dqlite_node_set_archive_state(dqlite_node *node, unsigned state)
 	node->config.archive_state = state;
 }
 
+static uint64_t features_of_forms(struct gateway *g)
+{
+	if (g->config->java_functions == NULL) {
+		return 0;
+	}
+	return FEATURE_FORMS | (log_format_of(node_of(g)) >= LOG_WITH_FORMS ? FEATURE_FORMS_EVERYWHERE : 0);
+}
+
 int handle_introduce(struct gateway *g, struct handle *req)
 {
 	struct request_introduce request = { 0 };
@@ -223,6 +233,7 @@ int handle_introduce(struct gateway *g, struct handle *req)
 		g->client.lock_wait = UINT64_MAX;
 	}
 	respond_word(req, FEATURE_FUNCTIONS_AND_MARKS | FEATURE_RESERVATIONS | FEATURE_RECEIPTS | FEATURE_SECOND_FUNCTIONS | FEATURE_ID_CEILINGS |
+				  features_of_forms(g) |
 				  (g->config->limits.shared_commit != 0 ? FEATURE_SHARED_COMMIT | FEATURE_ROW_LOCKS : 0));
 	return 0;
 }

@@ -17,7 +17,8 @@ enum log_format {
 	FIRST_LOG_FORMAT = 1,
 	LOG_WITH_PARTS = 2, /* drafts.h */
 	LOG_WITH_CHANGES = 3, /* change_entries.h */
-	NEWEST_LOG_FORMAT = LOG_WITH_CHANGES,
+	LOG_WITH_FORMS = 4, /* no new entries, but schemas that name our functions, which an older leader could not write */
+	NEWEST_LOG_FORMAT = LOG_WITH_FORMS,
 };
 
 uint64_t log_format_of(struct dqlite_node *node);

@@ -12,14 +12,15 @@ static const char loops[] = " Next Prev SorterNext RowSetRead OpenPseudo ";
 
 static const char calls[] = " Function PureFunc AggStep ";
 
-/* Their time and their result grow no faster than their arguments, or have a limit, as for decimals. */
+/* Their time and their result grow no faster than their arguments, or have a limit, as for decimals. None is written in Java. */
 static const char cheap_functions[] = " abs avg coalesce count current_date current_time current_timestamp date datetime ifnull"
 				      " json_array json_object julianday last_insert_rowid length lower max min nullif octet_length"
 				      " quote random round sign strftime substr substring sum time total typeof unixepoch upper"
 				      " dqlite_add_interval dqlite_microseconds"
 				      " iif dqlite_add dqlite_avg dqlite_bigint dqlite_convert dqlite_decimal dqlite_divide dqlite_divisor"
 				      " dqlite_fail dqlite_fit dqlite_glob dqlite_lower dqlite_modulo dqlite_multiply dqlite_now"
-				      " dqlite_number dqlite_round dqlite_shift dqlite_subtract dqlite_sum dqlite_upper ";
+				      " dqlite_number dqlite_round dqlite_shift dqlite_subtract dqlite_sum dqlite_upper"
+				      " dqlite_is_recheck dqlite_session_zone dqlite_statement_time dqlite_transaction_time ";
 
 /* A name ends at a bracket: EXPLAIN adds the number of a function's arguments. */
 static bool lists(const char *list, const unsigned char *name)

@@ -141,9 +141,14 @@ bool statement_run_is_on_loop(void)
 	return current != NULL && current->client.run.place != ON_THREAD;
 }
 
+bool statement_run_is_on_thread(void)
+{
+	return current != NULL && current->client.run.place == ON_THREAD;
+}
+
 struct page_scan *statement_run_scan(void)
 {
-	return current != NULL && current->client.run.place == ON_THREAD ? &current->client.run.scan : NULL;
+	return statement_run_is_on_thread() ? &current->client.run.scan : NULL;
 }
 
 bool statement_run_is_of_reader(void)

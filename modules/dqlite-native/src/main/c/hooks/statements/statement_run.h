@@ -49,6 +49,9 @@ bool statement_run_refuses_compilation(void);
 /* Whether this thread is that of Raft, in a quick statement */
 bool statement_run_is_on_loop(void);
 
+/* Whether this thread runs a statement, and is not that of Raft */
+bool statement_run_is_on_thread(void);
+
 /* Returns NULL unless this thread runs a statement, and is not that of Raft. */
 struct page_scan *statement_run_scan(void);
 

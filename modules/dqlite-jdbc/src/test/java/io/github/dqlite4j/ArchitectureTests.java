@@ -77,7 +77,7 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.transaction",
 					"client client.internal client.net jdbc.internal.replay jdbc.internal.replay.failover "
 							+ "jdbc.internal.replay.suspension jdbc.internal.session jdbc.internal.text jdbc.sql jdbc.type "
-							+ "protocol"),
+							+ "jdbc.internal.values protocol"),
 			Map.entry("jdbc.internal.deletes", "jdbc.internal.syntax jdbc.internal.text jdbc.sql"),
 			Map.entry("jdbc.internal.execution",
 					"client client.internal client.net jdbc.internal.deletes jdbc.internal.replay jdbc.internal.replay.failover jdbc.internal.session "

@@ -196,10 +196,21 @@ final class ClientConnection {
 				this.client.introduce(name, request.hasMore() ? request.getLong() : -1);
 				this.response.putLong(FUNCTIONS_AND_MARKS | RESERVATIONS | SECOND_FUNCTIONS | FORMS).send(8);
 			}
+			case 114 -> takeClock(request);
 			case 106 -> sendDatabases();
 			case 105 ->
 				this.response.putLong(session(0).reserve(request.getLong(), request.getLong() != 0) ? 1 : 0).send(8);
 			default -> throw new RequestFailure(MALFORMED, "unrecognized request type");
+		}
+	}
+
+	/**
+	 * This request has no response, not even a failure.
+	 */
+	private void takeClock(RequestBody request) throws ProtocolException {
+		Session opened = this.session;
+		if (opened != null) {
+			opened.functions().told(request.getLong(), request.hasMore() ? request.getBlob() : null);
 		}
 	}
 

@@ -55,7 +55,10 @@ final class Database {
 			Function.create(connection, "soundex", new Soundex(), 1, Function.FLAG_DETERMINISTIC);
 			Function.create(connection, "dqlite_columns", new ResultColumns(connection), 1, 0);
 			RefusedFunction.refusePointers(connection);
+			new SqlFunctions(connection);
 			if (!this.checked) {
+				// a CHECK may call them
+				new SessionFunctions(connection);
 				StaleIndexes.rebuild(connection, this.file);
 				this.checked = true;
 			}

@@ -59,7 +59,7 @@ final class RequestBody {
 		return text;
 	}
 
-	private byte[] getBlob() throws ProtocolException {
+	byte[] getBlob() throws ProtocolException {
 		long length = getLong();
 		need(length);
 		byte[] blob = new byte[(int) length];

@@ -36,7 +36,7 @@ final class Session implements AutoCloseable {
 
 	private final SqliteStatement lastInsertId;
 
-	private final SqlFunctions functions;
+	private final SessionFunctions functions;
 
 	private final SchemaMark mark;
 
@@ -57,7 +57,7 @@ final class Session implements AutoCloseable {
 		this.writeLock = database.writeLock();
 		this.connection = database.connect();
 		this.lastInsertId = new SqliteStatement(this.connection, "SELECT last_insert_rowid()");
-		this.functions = new SqlFunctions(this.connection);
+		this.functions = new SessionFunctions(this.connection);
 		this.mark = new SchemaMark(this.connection);
 		this.ids = new GivenIds(this.connection);
 		ProgressHandler.setHandler(this.connection, STEPS, new ProgressHandler() {
@@ -73,6 +73,10 @@ final class Session implements AutoCloseable {
 			}
 
 		});
+	}
+
+	SessionFunctions functions() {
+		return this.functions;
 	}
 
 	/**
@@ -180,7 +184,7 @@ final class Session implements AutoCloseable {
 		this.client.requireNotEnded();
 		this.client.is("running");
 		this.mark.check();
-		this.functions.statementBegins();
+		this.functions.statementBegins(statement);
 		this.running = true;
 		return statement.run(values);
 	}
@@ -191,7 +195,9 @@ final class Session implements AutoCloseable {
 	void end(SqliteStatement statement) throws SQLException {
 		this.running = false;
 		statement.reset();
-		if (isInTransaction()) {
+		boolean inTransaction = isInTransaction();
+		this.functions.statementEnded(inTransaction);
+		if (inTransaction) {
 			this.client.is("idle in transaction");
 			if (this.writeLock.isHeldBy(this.client)) {
 				this.ids.ran(statement.sql(), statement.isWriting(), this.reserves);

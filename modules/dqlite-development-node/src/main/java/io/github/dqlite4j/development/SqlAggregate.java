@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.Function;
 import org.sqlite.core.Codes;
 
+import io.github.dqlite4j.jdbc.internal.values.JavaFunction;
+
 /**
  * An aggregate and window function among the {@link SqlFunctions}. SQLite's JDBC driver
  * clones the registered instance for each group.
@@ -47,7 +49,7 @@ final class SqlAggregate extends Function.Window {
 			this.state.change(this, sign);
 		}
 		catch (SQLDataException ex) {
-			error(SqlFunction.message(ex));
+			error(JavaFunction.message(ex));
 		}
 	}
 
@@ -84,7 +86,7 @@ final class SqlAggregate extends Function.Window {
 			}
 		}
 		catch (SQLDataException ex) {
-			error(SqlFunction.message(ex));
+			error(JavaFunction.message(ex));
 		}
 	}
 

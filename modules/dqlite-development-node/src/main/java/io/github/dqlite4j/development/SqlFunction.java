@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.Function;
 import org.sqlite.core.Codes;
 
+import io.github.dqlite4j.jdbc.internal.values.JavaFunction;
+
 /**
  * One of the {@link SqlFunctions}. Its body gets and returns plain values, and an error
  * gets its SQLState in front of its message.
@@ -40,12 +42,8 @@ final class SqlFunction extends Function {
 			answer(this.body.call(this));
 		}
 		catch (SQLException ex) {
-			error(message(ex));
+			error(JavaFunction.message(ex));
 		}
-	}
-
-	static String message(SQLException ex) {
-		return "[" + ex.getSQLState() + "] " + ex.getMessage();
 	}
 
 	private void answer(@Nullable Object value) throws SQLException {

@@ -3,8 +3,6 @@ package io.github.dqlite4j.development;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
@@ -31,16 +29,12 @@ import io.github.dqlite4j.jdbc.internal.values.UnicodeCollation;
 import io.github.dqlite4j.jdbc.internal.values.Words;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import io.github.dqlite4j.jdbc.type.TemporalText;
 
 /**
  * The SQL functions of a connection with which the driver gets PostgreSQL's answers. They
  * are the same as in the engine.
  */
 final class SqlFunctions {
-
-	/** SQLITE_DIRECTONLY, which keeps a function out of stored schemas. */
-	private static final int DIRECT_ONLY = 0x80000;
 
 	/** SQLITE_INNOCUOUS, which admits a function to a schema that is not trusted. */
 	private static final int INNOCUOUS = 0x200000;
@@ -49,8 +43,6 @@ final class SqlFunctions {
 
 	private final SQLiteConnection connection;
 
-	private @Nullable String now;
-
 	SqlFunctions(SQLiteConnection connection) throws SQLException {
 		this.connection = connection;
 		addDecimals();
@@ -58,8 +50,6 @@ final class SqlFunctions {
 		addTexts();
 		addLocks();
 		Function.create(connection, "dqlite_convert", new SqlFunction(3, new ConvertFunction(connection)), 4, FLAGS);
-		Function.create(connection, "dqlite_now", new SqlFunction(0, (x) -> now()), 0,
-				DIRECT_ONLY | Function.FLAG_DETERMINISTIC);
 		add("shift", 3, (x) -> Zones.shift(x.value(0), x.value(1), x.text(2)));
 		add("microseconds", 2, (x) -> TimeArithmetic.of(x.value(0), x.text(1)).microseconds());
 		Function.create(connection, "dqlite_add_interval",
@@ -169,20 +159,6 @@ final class SqlFunctions {
 
 	private void add(String name, int arguments, SqlFunction.Body body) throws SQLException {
 		Function.create(this.connection, "dqlite_" + name, new SqlFunction(arguments, body), arguments, FLAGS);
-	}
-
-	/**
-	 * Let {@code dqlite_now} read the clock again.
-	 */
-	void statementBegins() {
-		this.now = null;
-	}
-
-	private String now() {
-		if (this.now == null) {
-			this.now = TemporalText.of(Instant.now().truncatedTo(ChronoUnit.MICROS));
-		}
-		return this.now;
 	}
 
 	private static Object divisor(Object value) throws SQLException {

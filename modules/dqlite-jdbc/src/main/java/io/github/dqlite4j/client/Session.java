@@ -65,6 +65,10 @@ public final class Session implements Closeable {
 
 	private boolean allHaveForms;
 
+	private long toldMicros;
+
+	private byte @Nullable [] toldZone;
+
 	private long token;
 
 	private LockMode lockMode = LockMode.WHOLE;
@@ -112,6 +116,19 @@ public final class Session implements Closeable {
 			this.allHaveForms = (features & SessionOpening.FORMS_EVERYWHERE) != 0;
 		}
 		return this.allHaveForms;
+	}
+
+	/**
+	 * Send a {@link Request#clock} ahead of the next request, unless the node knows these
+	 * values or has no use for them.
+	 * @param zone the table of the zone, which is the same object while that stays
+	 */
+	public void tellClock(long micros, byte[] zone) {
+		if ((micros != this.toldMicros || zone != this.toldZone) && hasForms()) {
+			this.connection.append(Request.clock(micros, (zone != this.toldZone) ? zone : null));
+			this.toldMicros = micros;
+			this.toldZone = zone;
+		}
 	}
 
 	/**

@@ -2,6 +2,8 @@ package io.github.dqlite4j.protocol;
 
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A message from the client to a node, created by the methods below. A connection has
  * only one database, with identifier 0, so requests contain no other. An empty body
@@ -259,6 +261,21 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	public static Request introduce(String client, boolean mayIdle, long lockWaitMillis) {
 		Request plain = introduce(client, mayIdle);
 		return new Request(plain.type, plain.body.andThen((writer) -> writer.putLong(lockWaitMillis)));
+	}
+
+	/**
+	 * Tell a node that has forms what a CHECK or trigger gets as the time and zone of the
+	 * session. It has no response.
+	 * @param micros the time of the transaction since 1970, or 0 if the client knows none
+	 * @param zone the table of the zone, or {@code null} if the node has it
+	 */
+	public static Request clock(long micros, byte @Nullable [] zone) {
+		return new Request(114, (writer) -> {
+			writer.putLong(micros);
+			if (zone != null) {
+				writer.putBlob(zone);
+			}
+		});
 	}
 
 	/**

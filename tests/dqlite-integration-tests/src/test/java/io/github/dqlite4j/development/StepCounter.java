@@ -38,6 +38,7 @@ public final class StepCounter implements AutoCloseable {
 	 */
 	public StepCounter(List<String> statements) throws SQLException {
 		new SqlFunctions(this.sqlite);
+		new SessionFunctions(this.sqlite);
 		Sql.execute(this.sqlite, statements.toArray(String[]::new));
 		for (String name : Sql.rows(this.sqlite, "select distinct tbl_name from sqlite_schema")) {
 			List<String> definitions = Sql.rows(this.sqlite,

@@ -142,11 +142,30 @@ class FunctionExampleTests {
 	}
 
 	@Test
-	void functionsDoNotGetIntoIndexesOrChecks() throws IOException {
-		nodes.exec("CREATE TABLE t (a)");
-		assertThat(nodes.exec("CREATE INDEX i ON t (dqlite_lower(a))")).contains("unsafe use of dqlite_lower");
-		assertThat(nodes.exec("CREATE TABLE u (a CHECK (dqlite_number(a) > 0))"))
-			.contains("unsafe use of dqlite_number");
+	void functionsGetIntoIndexesAndChecks() throws IOException {
+		assertThat(List.of(nodes.exec("PRAGMA trusted_schema = OFF"),
+				nodes.exec("CREATE TABLE t (a CHECK (dqlite_number(length(a)) > 0),"
+						+ " b AS (iif(a = 'no', dqlite_fail('22023', 'Not that'), dqlite_upper(a))) STORED)"),
+				nodes.exec("CREATE UNIQUE INDEX i ON t (dqlite_lower(a))"),
+				nodes.exec("INSERT INTO t VALUES ('émile')")))
+			.noneMatch((response) -> response.startsWith("failure"));
+		assertThat(nodes.value("b FROM t")).isEqualTo("ÉMILE");
+		assertThat(nodes.exec("INSERT INTO t VALUES ('Émile')")).contains("UNIQUE");
+		assertThat(nodes.exec("INSERT INTO t VALUES ('')")).contains("CHECK");
+		assertThat(nodes.exec("INSERT INTO t VALUES ('no')")).contains("[22023] Not that");
+	}
+
+	@Test
+	void equalityUsesAnIndexOfEitherExactCollation() throws IOException {
+		RawClient engine = nodes.engine();
+		engine.exec("CREATE TABLE o (k TEXT PRIMARY KEY)");
+		engine.exec("CREATE TABLE n (k TEXT COLLATE dqlite_unicode PRIMARY KEY)");
+		String plan = "EXPLAIN QUERY PLAN SELECT * FROM ";
+		assertThat(engine.values(plan + "o CROSS JOIN n ON o.k = n.k").toString()).contains("SEARCH n");
+		assertThat(engine.values(plan + "n CROSS JOIN o ON n.k = o.k").toString()).contains("SEARCH o");
+		assertThat(engine.values(plan + "(SELECT k FROM n UNION SELECT k FROM n) WHERE k = 'a'").toString())
+			.contains("SEARCH n");
+		assertThat(engine.values(plan + "o CROSS JOIN n ON o.k < n.k").toString()).doesNotContain("SEARCH n");
 	}
 
 }

@@ -18,6 +18,11 @@ import io.github.dqlite4j.testing.Relay;
  */
 final class RoundTripProxy implements AutoCloseable {
 
+	/**
+	 * The request that has no response.
+	 */
+	private static final int CLOCK = 114;
+
 	private final CausalClock clock = new CausalClock();
 
 	private final Relay<CountingLink> relay;
@@ -111,7 +116,7 @@ final class RoundTripProxy implements AutoCloseable {
 		}
 
 		private void forwardRequests(List<byte[]> frames, OutputStream node) throws IOException {
-			List<Integer> types = frames.stream().map(Frames::type).toList();
+			List<Integer> types = frames.stream().map(Frames::type).filter((type) -> type != CLOCK).toList();
 			this.unanswered.addAll(RoundTripProxy.this.clock.requests(types));
 			ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 			for (byte[] frame : frames) {

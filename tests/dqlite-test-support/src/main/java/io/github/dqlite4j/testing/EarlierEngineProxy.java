@@ -31,6 +31,8 @@ public final class EarlierEngineProxy implements AutoCloseable {
 
 	private static final int ROW_LOCKS = 32;
 
+	private static final int FORMS = 128 | 256;
+
 	private final Relay<Relay.Link> relay;
 
 	/**
@@ -97,7 +99,17 @@ public final class EarlierEngineProxy implements AutoCloseable {
 	 * @throws IOException if there is no free port
 	 */
 	public static EarlierEngineProxy withoutFunctions(String node) throws IOException {
-		return new EarlierEngineProxy(node, new FeatureHider(FUNCTIONS));
+		return new EarlierEngineProxy(node, new FeatureHider(FUNCTIONS | FORMS));
+	}
+
+	/**
+	 * Start a proxy for a node that has neither the functions in Java, nor ours in a
+	 * schema.
+	 * @param node the {@code host:port} on which the node listens
+	 * @throws IOException if there is no free port
+	 */
+	public static EarlierEngineProxy withoutForms(String node) throws IOException {
+		return new EarlierEngineProxy(node, new FeatureHider(FORMS));
 	}
 
 	/**
@@ -152,16 +164,16 @@ public final class EarlierEngineProxy implements AutoCloseable {
 	}
 
 	/**
-	 * Clears the bit of a feature in the node's answer to the introduction.
+	 * Clears the bits of a feature in the node's answer to the introduction.
 	 */
-	private record FeatureHider(int bit) implements Relay.Link {
+	private record FeatureHider(int bits) implements Relay.Link {
 
 		@Override
 		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
 			for (Message response = Message.read(node); response != null; response = Message.read(node)) {
 				if (response.type() == EMPTY) {
 					ByteBuffer features = response.body();
-					features.put(0, (byte) (features.get(0) & ~this.bit));
+					features.putLong(0, features.getLong(0) & ~this.bits);
 				}
 				response.writeTo(client);
 			}

@@ -24,9 +24,14 @@ public record LogFormat(long current, long newest) {
 	public static final long WITH_CHANGES = 3;
 
 	/**
+	 * The first format in which a schema may name our functions and collations.
+	 */
+	public static final long WITH_FORMS = 4;
+
+	/**
 	 * The newest format of the bundled engine.
 	 */
-	public static final long BUNDLED = WITH_CHANGES;
+	public static final long BUNDLED = WITH_FORMS;
 
 	/**
 	 * What holds for an engine that tells no format.

@@ -31,10 +31,9 @@ public record Footprint(Set<Table.Name> read, Set<Table.Name> written, Set<Strin
 	 */
 	private static final String TRIGGER = "-- TRIGGER ";
 
-	static final Pattern VARYING_FUNCTION = Pattern.compile(
-			"\\b(current_(date|time|timestamp)\\b|"
-					+ "(random|randomblob|date|time|datetime|julianday|unixepoch|strftime|timediff|dqlite_now)\\s*\\()",
-			Pattern.CASE_INSENSITIVE);
+	static final Pattern VARYING_FUNCTION = Pattern.compile("\\b(current_(date|time|timestamp)\\b|"
+			+ "(random|randomblob|date|time|datetime|julianday|unixepoch|strftime|timediff|"
+			+ "dqlite_(now|statement_time|transaction_time))\\s*\\()", Pattern.CASE_INSENSITIVE);
 
 	/**
 	 * Return the tables by the number of their database and the root page of one of their

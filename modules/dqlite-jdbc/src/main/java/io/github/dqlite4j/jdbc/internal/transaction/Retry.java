@@ -111,6 +111,7 @@ public final class Retry {
 				if (commits || this.transaction.hasPermit()) {
 					this.transaction.rowLocks().present(session, deadline);
 				}
+				this.transaction.clock().present(session, this.transaction.isActive());
 				this.fatal.sending(sql, parameters, session, deadline);
 				T result = exchange.run(session);
 				this.fatal.answered(result);

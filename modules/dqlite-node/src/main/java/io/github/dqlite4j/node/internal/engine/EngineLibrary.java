@@ -134,6 +134,10 @@ public interface EngineLibrary extends Library {
 
 	void dqlite_node_set_archive_state(Pointer node, int state);
 
+	// java_functions.h
+
+	void dqlite_node_set_functions(Pointer node, Pointer table);
+
 	// own_user.h
 
 	int dqlite_knows_socket_owners();

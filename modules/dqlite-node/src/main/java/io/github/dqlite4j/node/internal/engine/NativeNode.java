@@ -106,6 +106,14 @@ public final class NativeNode implements AutoCloseable {
 	 * @throws NativeException if the engine reports an error
 	 */
 	public static NativeNode create(Engine engine, long id, String address, Path dataDirectory) throws NativeException {
+		return create(engine, id, address, dataDirectory, FunctionBridge.SHARED);
+	}
+
+	/**
+	 * Create a node with the functions of a bridge, which must stay reachable.
+	 */
+	static NativeNode create(Engine engine, long id, String address, Path dataDirectory, FunctionBridge functions)
+			throws NativeException {
 		PointerByReference out = new PointerByReference();
 		int code = engine.library().dqlite_node_create(id, address, dataDirectory.toString(), out);
 		Pointer node = out.getValue();
@@ -116,6 +124,7 @@ public final class NativeNode implements AutoCloseable {
 			}
 			throw new NativeException("create the node in " + dataDirectory, code, message);
 		}
+		engine.library().dqlite_node_set_functions(node, functions.table());
 		return new NativeNode(engine.library(), node);
 	}
 

@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class ChildClassPath implements AutoCloseable {
 
 	private static final List<String> REQUIRED = List.of("io/github/dqlite4j/node/DqliteNode.class",
-			"io/github/dqlite4j/client/net/NodeAddress.class", "com/sun/jna/Native.class", "org/slf4j/Logger.class");
+			"io/github/dqlite4j/client/net/NodeAddress.class",
+			"io/github/dqlite4j/jdbc/internal/values/JavaFunctions.class", "com/sun/jna/Native.class",
+			"org/slf4j/Logger.class");
 
 	/**
 	 * Optional, because a file with another build may be used instead.

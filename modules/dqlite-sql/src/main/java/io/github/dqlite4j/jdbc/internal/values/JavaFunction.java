@@ -61,6 +61,13 @@ public record JavaFunction(String name, int arity, int required, Body body) {
 	}
 
 	/**
+	 * Return the error of a function as SQLite passes it on to the driver.
+	 */
+	public static String message(SQLException ex) {
+		return "[" + ex.getSQLState() + "] " + ex.getMessage();
+	}
+
+	/**
 	 * What a function does.
 	 */
 	@FunctionalInterface
