@@ -3,7 +3,6 @@ spring:
     name: sample-app
   datasource:
     dqlite:
-      unicode-order: false # sort by code point; true puts adam before Zoe
       versions:
         enabled: true
         branch-parameter: branch # the sample has no login, so every user can access all branches

@@ -54,7 +54,10 @@ import org.jspecify.annotations.Nullable;
  * @param replay whether an open transaction continues on the next leader if its
  * statements give the same results there
  * @param replayLocked whether that includes transactions that took an explicit lock
- * @param unicodeOrder whether texts are sorted by letters, then accents, then case
+ * @param unicodeOrder whether statements also sort alphabetically what the database sorts
+ * by code point
+ * @param codePointOrder whether {@code unicodeOrder} was set to false, so that a new
+ * database sorts its texts by code point
  * @param fixedReadTimeout whether the read timeout was set. Otherwise it starts again
  * whenever the node is seen to work on the request
  * @param rowLocks whether transactions with READ COMMITTED lock only their rows
@@ -64,7 +67,8 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean rewriteBatchedInserts,
 		@Nullable AllowedNodes allowList, @Nullable DataVersion dataVersion, @Nullable TlsOptions tls,
 		@Nullable String applicationName, boolean verbatim, Duration slowQueryThreshold, boolean abortOnError,
-		boolean replay, boolean replayLocked, boolean unicodeOrder, boolean fixedReadTimeout, boolean rowLocks) {
+		boolean replay, boolean replayLocked, boolean unicodeOrder, boolean codePointOrder, boolean fixedReadTimeout,
+		boolean rowLocks) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -451,8 +455,9 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME), verbatim,
 					get(OptionKey.SLOW_QUERY_THRESHOLD), get(OptionKey.ABORT_ON_ERROR), get(OptionKey.REPLAY),
-					get(OptionKey.REPLAY_LOCKED), get(OptionKey.UNICODE_ORDER),
-					this.values.containsKey(OptionKey.READ_TIMEOUT), get(OptionKey.ROW_LOCKS));
+					get(OptionKey.REPLAY_LOCKED), Boolean.TRUE.equals(get(OptionKey.UNICODE_ORDER)),
+					Boolean.FALSE.equals(get(OptionKey.UNICODE_ORDER)), this.values.containsKey(OptionKey.READ_TIMEOUT),
+					get(OptionKey.ROW_LOCKS));
 		}
 
 	}

@@ -66,8 +66,10 @@ public enum OptionKey {
 			SettingText::flag, true, ConnectionOptions::abortOnError),
 
 	UNICODE_ORDER("unicodeOrder",
-			"Whether texts are sorted by letters, then accents, then case, instead of by code point: true or false",
-			SettingText::flag, false, ConnectionOptions::unicodeOrder),
+			"Whether texts are sorted alphabetically instead of by code point: true or false. "
+					+ "Unless it is set, they are in a new database, and an existing one keeps its order",
+			SettingText::flag, null,
+			(options) -> (options.unicodeOrder() || options.codePointOrder()) ? options.unicodeOrder() : null),
 
 	REPLAY("replay",
 			"Whether an open transaction continues on the next leader if its statements give the same "

@@ -58,8 +58,8 @@ class ProductionConfigurationTests {
 		environment.getPropertySources()
 			.addFirst(new SimpleCommandLinePropertySource(layout.arguments(1).toArray(String[]::new)));
 		ConfigDataEnvironmentPostProcessor.applyTo(environment);
-		assertIsProduction(settings(environment.getPropertySources()), "monitor-interval", "unicode-order",
-				"versions.enabled", "versions.branch-parameter");
+		assertIsProduction(settings(environment.getPropertySources()), "monitor-interval", "versions.enabled",
+				"versions.branch-parameter");
 	}
 
 	@Test

@@ -72,7 +72,6 @@ public final class QueryComparison {
 		try (Servers node = start(Peer.JDBC);
 				Servers postgresql = start(Peer.POSTGRESQL);
 				Connection ours = Servers.connect(node.url(Route.DIRECT, 0));
-				Connection unicode = Servers.connect(node.url(Route.DIRECT, 0) + "&unicodeOrder=true");
 				Connection theirs = inUtf8(postgresql.url(Route.DIRECT, 0))) {
 			Shop.create(ours, Peer.JDBC);
 			Shop.create(theirs, Peer.POSTGRESQL);
@@ -82,7 +81,7 @@ public final class QueryComparison {
 				if (query.kind().equals(ShopQuery.GIN)) {
 					Sql.execute(theirs, "create index on orders using gin (doc)");
 				}
-				out.println(compare(query, query.kind().equals(ShopQuery.UNICODE) ? unicode : ours, theirs));
+				out.println(compare(query, ours, theirs));
 			}
 		}
 	}

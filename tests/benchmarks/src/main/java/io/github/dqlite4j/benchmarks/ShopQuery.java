@@ -14,11 +14,6 @@ import java.util.List;
 record ShopQuery(String kind, String label, String sql, List<Object> parameters) {
 
 	/**
-	 * The kind that runs with {@code unicodeOrder}.
-	 */
-	static final String UNICODE = "unicode";
-
-	/**
 	 * The kind for which PostgreSQL gets a GIN index. It comes last, because the index
 	 * stays.
 	 */
@@ -62,7 +57,7 @@ record ShopQuery(String kind, String label, String sql, List<Object> parameters)
 					"select distinct on (customer) customer, id, status from orders order by customer, made desc"),
 			of("distinct", "`distinct on`: the largest line of each product",
 					"select distinct on (product) * from line order by product, quantity desc, id"),
-			of(UNICODE, "a page sorted with `unicodeOrder`; PostgreSQL uses an index",
+			of("unicode", "a page in the alphabetical order, from an index",
 					"select id, recipient from orders order by recipient, id limit 20"),
 			of(GIN, "`doc @> ?`; PostgreSQL uses a GIN index", CONTAINS, COUPON));
 

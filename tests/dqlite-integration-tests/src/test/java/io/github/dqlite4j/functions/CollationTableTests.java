@@ -3,11 +3,13 @@ package io.github.dqlite4j.functions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.internal.values.CollationElements;
 import org.junit.jupiter.api.Test;
+
+import io.github.dqlite4j.jdbc.internal.values.CollationElements;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,10 +35,12 @@ class CollationTableTests {
 		long longest = 0;
 		for (int i = 0; i < blocks.size(); i += 2) {
 			for (int point = blocks.get(i); point <= blocks.get(i + 1); point++) {
-				String row = CollationElements.of(point).mapToObj(Integer::toString).collect(Collectors.joining(","));
+				String row = Arrays.stream(CollationElements.of(point))
+					.mapToObj(Integer::toString)
+					.collect(Collectors.joining(","));
 				rows.append((point % 8 == 0) ? "\n\t/* %04x */".formatted(point) : "");
 				rows.append(" {").append(row.isEmpty() ? "0" : row).append("},");
-				longest = Math.max(longest, CollationElements.of(point).count());
+				longest = Math.max(longest, CollationElements.of(point).length);
 			}
 		}
 		return """

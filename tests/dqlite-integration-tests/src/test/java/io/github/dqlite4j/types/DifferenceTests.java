@@ -49,7 +49,6 @@ class DifferenceTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
-			select id from item order by name                                     | item.name: Texts are sorted
 			select id from item for update wait 1                                 |
 			set statement_timeout = 0; set lock_timeout to '0ms'                  |
 			set lock_timeout to default; reset statement_timeout                  |

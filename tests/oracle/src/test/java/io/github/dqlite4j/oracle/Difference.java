@@ -63,11 +63,6 @@ enum Difference {
 	HALF_BEFORE_2000,
 
 	/**
-	 * Texts sort by code point, as they do in the oracle's database.
-	 */
-	TEXT_ORDER,
-
-	/**
 	 * An index can have the name of a constraint, or of another table's index, as in
 	 * MySQL. {@code SET CONSTRAINTS} accepts the name of any unique key.
 	 */

@@ -8,16 +8,16 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.client.ConnectionOptions;
-import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.client.tls.TlsOptions;
-import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
+
+import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.TlsOptions;
+import io.github.dqlite4j.jdbc.DqliteUrl;
 
 /**
  * Creates {@link ConnectionOptions} from {@link DqliteProperties} and rejects settings
@@ -234,7 +234,6 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getUnicodeOrder)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("unicodeOrder", value));
-		map.from(this.properties::getUnicodeOrder).whenFalse().toCall(Difference.TEXT_ORDER::accept);
 		map.from(this.properties::getReplay).as(String::valueOf).to((value) -> settings.setProperty("replay", value));
 		map.from(this.properties::getReplayLocked)
 			.as(String::valueOf)

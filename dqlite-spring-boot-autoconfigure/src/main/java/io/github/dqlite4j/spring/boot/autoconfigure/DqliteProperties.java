@@ -84,9 +84,8 @@ public class DqliteProperties {
 	private @Nullable Boolean abortOnError;
 
 	/**
-	 * Whether texts are sorted by letters, then accents, then case, instead of by code
-	 * point. Indexes do not have that order. An explicit false also ends the warning
-	 * about the order of code points.
+	 * Whether texts are sorted alphabetically instead of by code point. Unless it is set,
+	 * they are in a new database, and an existing one keeps its order.
 	 */
 	private @Nullable Boolean unicodeOrder;
 

@@ -140,7 +140,6 @@ class DqlitePropertiesTests {
 			.containsEntry("busy-timeout", options.busyTimeout().toSeconds() + "s")
 			.containsEntry("statement-cache-size", options.statementCacheSize())
 			.containsEntry("abort-on-error", options.abortOnError())
-			.containsEntry("unicode-order", options.unicodeOrder())
 			.containsEntry("replay", options.replay())
 			.containsEntry("replay-locked", options.replayLocked())
 			.containsEntry("row-locks", options.rowLocks())

@@ -66,6 +66,11 @@ public final class ObjectQueries {
 	public static final String ORDINARY_TABLES = "SELECT name, sql FROM main.sqlite_schema WHERE type = 'table' AND rootpage > 0";
 
 	/**
+	 * Selects only the definitions of those tables.
+	 */
+	public static final String TABLE_DEFINITIONS = "SELECT sql FROM (" + ORDINARY_TABLES + ")";
+
+	/**
 	 * Selects the numbers of database and root page by which EXPLAIN names a table or
 	 * index, with the schema and the table.
 	 */

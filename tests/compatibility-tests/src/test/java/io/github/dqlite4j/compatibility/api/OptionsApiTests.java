@@ -48,7 +48,7 @@ class OptionsApiTests {
 		assertThat(new ConnectionOptions(given.nodes(), given.database(), given.connectTimeout(), given.leaderTimeout(),
 				given.readTimeout(), given.busyTimeout(), given.transactionMode(), given.statementCacheSize(),
 				given.maxMessageSize(), given.maxBufferedResult(), true, null, null, null, "shop", false, Duration.ZERO,
-				true, true, false, false, false, true))
+				true, true, false, false, false, false, true))
 			.isEqualTo(DqliteUrl.parse(URL + "?applicationName=shop"));
 	}
 

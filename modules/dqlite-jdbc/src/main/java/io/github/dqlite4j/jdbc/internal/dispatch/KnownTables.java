@@ -12,11 +12,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.session.SchemaChanges;
@@ -27,7 +30,6 @@ import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The tables that one connection has read from one version of the schema. The bundled
@@ -50,6 +52,8 @@ final class KnownTables {
 
 	private static final SqlStatement ENUM = SqlStatement
 		.ofCatalog("SELECT definition FROM main.dqlite_definition WHERE kind = 'type' AND name = ?", 1);
+
+	private static final SqlStatement TABLE_DEFINITIONS = SqlStatement.ofCatalog(ObjectQueries.TABLE_DEFINITIONS, 0);
 
 	private static final long TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -77,6 +81,8 @@ final class KnownTables {
 	private long version = NONE;
 
 	private @Nullable Boolean rollsBack;
+
+	private @Nullable DatabaseOrder order;
 
 	private boolean oldOrphans;
 
@@ -118,6 +124,7 @@ final class KnownTables {
 		this.multiRowTargets.clear();
 		this.checkedDefinitions.clear();
 		this.rollsBack = null;
+		this.order = null;
 		this.version = NONE;
 		this.generation++;
 	}
@@ -165,6 +172,31 @@ final class KnownTables {
 					(row) -> row.getLong(0) != 0 || (row.getLong(1) & Integer.MAX_VALUE) != this.version);
 		}
 		return !Boolean.FALSE.equals(this.rollsBack);
+	}
+
+	/**
+	 * Return the order of texts under this version of the schema.
+	 */
+	DatabaseOrder order(Deadline deadline) throws SQLException {
+		// only a table that was looked up gives the answer a version
+		find("main", "dqlite_definition", deadline);
+		DatabaseOrder known = this.order;
+		if (known == null) {
+			known = DatabaseOrder.of(texts(TABLE_DEFINITIONS, Parameters.NONE, deadline));
+			this.order = known;
+		}
+		return known;
+	}
+
+	private List<String> texts(SqlStatement query, Parameters parameters, Deadline deadline) throws SQLException {
+		RowStream rows = this.executor.query(query, parameters, deadline);
+		return this.executor.reading(() -> {
+			List<String> texts = new ArrayList<>();
+			while (rows.next()) {
+				texts.add(rows.row().getText(0));
+			}
+			return texts;
+		});
 	}
 
 	/**
@@ -241,15 +273,7 @@ final class KnownTables {
 		if (find("main", "dqlite_definition", deadline) == null) {
 			return List.of();
 		}
-		RowStream rows = this.executor.query(TABLES_WITH_TEXT, Parameters.of(EnumColumn.type(type)), deadline);
-		List<String> names = new ArrayList<>();
-		this.executor.reading(() -> {
-			while (rows.next()) {
-				names.add(rows.row().getText(0));
-			}
-			return names;
-		});
-		for (String name : names) {
+		for (String name : texts(TABLES_WITH_TEXT, Parameters.of(EnumColumn.type(type)), deadline)) {
 			Table table = find("main", name, deadline);
 			for (Table.Column column : (table != null) ? table.columns() : List.<Table.Column>of()) {
 				if (type.equalsIgnoreCase(column.enumName()) && !column.labels().isEmpty()) {

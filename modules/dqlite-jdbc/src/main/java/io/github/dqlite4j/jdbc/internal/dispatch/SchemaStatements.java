@@ -7,14 +7,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaRules;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Selection;
 import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.schema.NameChange;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -33,7 +37,6 @@ import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowBatch;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a statement that {@link SchemaRules} turns into several steps: all of them, or
@@ -358,6 +361,12 @@ final class SchemaStatements implements SchemaSession {
 			});
 		}
 		return texts;
+	}
+
+	@Override
+	public boolean sortsAlphabetically() throws SQLException {
+		return allHaveForms() && DatabaseOrder.of(texts(ObjectQueries.TABLE_DEFINITIONS))
+			.isAlphabetical(!this.runner.options().codePointOrder());
 	}
 
 	@Override

@@ -446,7 +446,7 @@ final class Translations {
 	/**
 	 * The schema as one translation reads it.
 	 */
-	private static final class Reading implements Catalog {
+	private final class Reading implements Catalog {
 
 		private final KnownTables tables;
 
@@ -484,6 +484,16 @@ final class Translations {
 				this.cacheable &= labels.isEmpty();
 			}
 			return labels;
+		}
+
+		@Override
+		public boolean sortsAlphabetically() throws SQLException {
+			SessionHolder sessions = Translations.this.sessions;
+			if (!sessions.hasForms()) {
+				return false;
+			}
+			this.used = true;
+			return this.tables.order(this.deadline).isAlphabetical(!sessions.cluster().options().codePointOrder());
 		}
 
 		@Override

@@ -133,13 +133,11 @@ final class ExpressionAnalyzer {
 				.with(rows.traits())
 				.with(rows.row().at(0).doubleText())
 				.orAs(subquery.exists() ? Set.of() : rows.row().at(0).otherKinds())
-				.byCodePointIf(rows.row().at(0).byCodePoint());
+				.orderedLike(rows.row().at(0));
 		}
 		Facts facts = NodeTypes.of(expression, operands);
 		if (expression instanceof Expression.Unary unary && unary.operator().equals("COLLATE")) {
-			facts = facts.collated(unary.collation())
-				.with(Trait.COLLATE)
-				.byCodePointIf(Facts.isByCodePoint(unary.collation()));
+			facts = facts.collated(unary.collation()).with(Trait.COLLATE);
 		}
 		else if (expression instanceof Expression.Cast
 				|| expression instanceof Expression.Unary unary && unary.operator().equals("+")) {
@@ -157,7 +155,10 @@ final class ExpressionAnalyzer {
 		facts = facts.with(DoubleText.of(expression, facts, sources))
 			.orAs(OtherKinds.of(expression, facts.type(), sources));
 		for (Facts source : sources) {
-			facts = facts.byCodePointIf(source.byCodePoint());
+			facts = facts.orderedLike(source);
+		}
+		if (expression instanceof Expression.Unary unary && unary.operator().equals("COLLATE")) {
+			facts = facts.ordered(OrderSource.ofClause(unary.collation()));
 		}
 		if (expression instanceof Expression.Call call) {
 			return clauses(call, facts, names);

@@ -5,25 +5,27 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.functions.Operand;
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What is known of an expression.
  *
  * @param operand its type, and whether it is a literal or parameter
  * @param column the stored column, if it is just that
- * @param collation the name from its COLLATE or that of its column, or {@code null}
+ * @param collation the name from its COLLATE or that of its column, or {@code null}. The
+ * alphabetical order of a column does not count, because it leaves equality as it is
  * @param traits what it contains
- * @param byCodePoint whether it has the collation {@code "C"} by the rules of PostgreSQL,
- * where {@code lower(a)} keeps the collation of the column {@code a}
+ * @param orders what gives it its order, if it is a text
  * @param doubleText whether it may be SQLite's text of a double
  * @param otherKinds what it may {@linkplain OtherKinds also stand for}
  */
 public record Facts(Operand operand, Table.@Nullable Column column, @Nullable String collation, Set<Trait> traits,
-		boolean byCodePoint, DoubleText doubleText, Set<SqlType.Kind> otherKinds) {
+		Set<OrderSource> orders, DoubleText doubleText, Set<SqlType.Kind> otherKinds) {
 
 	static final Facts UNKNOWN = of(SqlType.UNKNOWN);
 
@@ -35,13 +37,14 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	}
 
 	static Facts of(Operand operand) {
-		return new Facts(operand, null, null, Set.of(), false, DoubleText.of(operand, null), OtherKinds.of(operand));
+		return new Facts(operand, null, null, Set.of(), Set.of(), DoubleText.of(operand, null), OtherKinds.of(operand));
 	}
 
 	static Facts of(Table table, Table.Column column) {
 		Operand operand = Operand.of(column.type());
-		return new Facts(operand, column, table.collation(column), Set.of(), isByCodePoint(table.collation(column)),
-				DoubleText.of(operand, column), OtherKinds.of(operand));
+		String collation = table.collation(column);
+		return new Facts(operand, column, CollationNames.isAlphabetical(collation) ? null : collation, Set.of(),
+				OrderSource.ofColumn(column, collation), DoubleText.of(operand, column), OtherKinds.of(operand));
 	}
 
 	/**
@@ -68,13 +71,12 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 		}
 		Set<Trait> all = EnumSet.copyOf(more);
 		all.addAll(this.traits);
-		return new Facts(this.operand, this.column, this.collation, all, this.byCodePoint, this.doubleText,
-				this.otherKinds);
+		return new Facts(this.operand, this.column, this.collation, all, this.orders, this.doubleText, this.otherKinds);
 	}
 
 	Facts with(DoubleText text) {
-		return (text == this.doubleText) ? this : new Facts(this.operand, this.column, this.collation, this.traits,
-				this.byCodePoint, text, this.otherKinds);
+		return (text == this.doubleText) ? this
+				: new Facts(this.operand, this.column, this.collation, this.traits, this.orders, text, this.otherKinds);
 	}
 
 	/**
@@ -93,28 +95,31 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	}
 
 	Facts orAs(Set<SqlType.Kind> kinds) {
-		return kinds.isEmpty() ? this : new Facts(this.operand, this.column, this.collation, this.traits,
-				this.byCodePoint, this.doubleText, kinds);
+		return kinds.isEmpty() ? this : new Facts(this.operand, this.column, this.collation, this.traits, this.orders,
+				this.doubleText, kinds);
 	}
 
 	Facts collated(@Nullable String name) {
-		return new Facts(this.operand, this.column, name, this.traits, this.byCodePoint, this.doubleText,
-				this.otherKinds);
+		return new Facts(this.operand, this.column, name, this.traits, this.orders, this.doubleText, this.otherKinds);
 	}
 
 	/**
-	 * Return whether a collation sorts by code point.
+	 * Add the orders of a value that this one is made of.
 	 */
-	public static boolean isByCodePoint(@Nullable String collation) {
-		return "C".equals(collation) || "POSIX".equals(collation) || "ucs_basic".equalsIgnoreCase(collation)
-				|| "BINARY".equalsIgnoreCase(collation);
-	}
-
-	Facts byCodePointIf(boolean condition) {
+	Facts orderedLike(Facts source) {
 		boolean text = type().kind() == SqlType.Kind.TEXT || type().kind() == SqlType.Kind.UNKNOWN
 				|| type().kind() == SqlType.Kind.ARRAY;
-		return (condition && text) ? new Facts(this.operand, this.column, this.collation, this.traits, true,
-				this.doubleText, this.otherKinds) : this;
+		if (!text || this.orders.containsAll(source.orders)) {
+			return this;
+		}
+		Set<OrderSource> all = EnumSet.copyOf(source.orders);
+		all.addAll(this.orders);
+		return ordered(all);
+	}
+
+	Facts ordered(Set<OrderSource> sources) {
+		return new Facts(this.operand, this.column, this.collation, this.traits, sources, this.doubleText,
+				this.otherKinds);
 	}
 
 	/**
@@ -130,8 +135,8 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	 * already.
 	 */
 	Facts fromOutside() {
-		return new Facts(Operand.of(type()), this.column, this.collation, lastingTraits(), this.byCodePoint,
-				this.doubleText, this.otherKinds);
+		return new Facts(Operand.of(type()), this.column, this.collation, lastingTraits(), this.orders, this.doubleText,
+				this.otherKinds);
 	}
 
 	/**

@@ -415,8 +415,10 @@ final class QueryAnalyzer {
 					facts = facts.with(Facts.Trait.SERIES);
 				}
 			}
-			boolean byCodePoint = parts.stream().anyMatch((part) -> part.at(index).byCodePoint());
-			fields.add(new RowType.Field(field.name(), facts.byCodePointIf(byCodePoint).fromOutside(), field.label()));
+			for (RowType part : parts) {
+				facts = facts.orderedLike(part.at(index));
+			}
+			fields.add(new RowType.Field(field.name(), facts.fromOutside(), field.label()));
 		}
 		return new RowType(fields, first.complete(), null);
 	}

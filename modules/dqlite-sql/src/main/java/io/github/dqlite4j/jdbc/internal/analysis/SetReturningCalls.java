@@ -137,8 +137,7 @@ public final class SetReturningCalls {
 		}
 		if (function.equals("UNNEST")) {
 			ArrayType array = value.type().array();
-			return (array != null) ? Facts.of(array.unlimited().elements()).byCodePointIf(value.byCodePoint())
-					: Facts.UNKNOWN;
+			return (array != null) ? Facts.of(array.unlimited().elements()).orderedLike(value) : Facts.UNKNOWN;
 		}
 		return Facts.of(SqlType.of((function.endsWith("KEYS") || function.endsWith("TEXT")) ? Kind.TEXT : Kind.JSON));
 	}

@@ -6,11 +6,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.syntax.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * The parts of a stored column that say how its values are read and compared, for copies
@@ -90,6 +92,22 @@ public record StoredType(String declared, List<String> labels, String collation,
 	 */
 	public SqlType sqlType() {
 		return SqlType.declared(this.declared).withForm(this.form);
+	}
+
+	/**
+	 * Return this type with another collation.
+	 * @param clause the clause after a space, or an empty text
+	 */
+	public StoredType withCollation(String clause) {
+		return new StoredType(this.declared, this.labels, clause, this.keepsCapitals, this.form);
+	}
+
+	/**
+	 * Return whether only the same values are equal under its collation.
+	 */
+	public boolean hasExactEquality() {
+		return this.collation.isEmpty()
+				|| CollationNames.hasExactEquality(SqlTokens.all(this.collation).getLast().name());
 	}
 
 	/**

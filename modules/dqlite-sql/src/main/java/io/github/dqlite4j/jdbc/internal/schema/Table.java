@@ -388,12 +388,13 @@ public final class Table {
 	}
 
 	/**
-	 * Return whether an index has all rows in the binary order of a term.
+	 * Return whether an index has all rows in the order of a term, under which only the
+	 * same texts are equal.
 	 * @param term a column, or a function of it
 	 */
 	public boolean isSortedBy(String term, Column column) {
 		String wanted = signature(term);
-		boolean collated = collation(column) != null && !"BINARY".equalsIgnoreCase(collation(column));
+		boolean collated = !CollationNames.hasExactEquality(collation(column));
 		Stream<String> ofKeys = this.definition.keys()
 			.stream()
 			.filter((key) -> !key.columns().isEmpty() && !signature(key.place().text()).contains(" COLLATE "))

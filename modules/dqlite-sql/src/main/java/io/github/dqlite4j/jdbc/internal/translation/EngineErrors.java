@@ -87,8 +87,8 @@ public final class EngineErrors {
 					argument of ntile|second argument to nth_value => give a number above zero, which is not NULL
 					bad JSON path => a key can't be empty or begin with $: write a path such as '$."key"'
 					json_object\\(\\) labels => cast the keys to text
-					no such collation sequence: dqlite_unicode => unicodeOrder needs the bundled engine on the leader: remove that option
-					no such collation sequence => texts are sorted by code point, or alphabetically with unicodeOrder=true: remove COLLATE
+					no such collation sequence: dqlite_unicode => the alphabetical order needs the bundled engine on the leader: remove unicodeOrder or COLLATE
+					no such collation sequence => write COLLATE "und-x-icu" for the alphabetical order, or COLLATE "C" for code points
 					(table|index|view) \\W?(vc|dolt)_\\S+ already exists => versions and events use names that begin with vc_ or dolt_: choose another one
 					(table|index|view) \\S+ already exists|duplicate column name => names are equal in any case, also in double quotes: choose another one, or drop the old one first
 					generated columns cannot be part of the PRIMARY KEY => declare the key as UNIQUE, and its columns as NOT NULL

@@ -1,15 +1,18 @@
 package io.github.dqlite4j.jdbc.internal.values;
 
 import java.text.Normalizer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
  * What each character counts as in the {@link UnicodeCollation}. An element is
  * {@code rank << 3 | variant}: {@code É} has the rank of {@code e} as a capital, and then
  * the rank of the acute accent.
+ * <p>
+ * Indexes store this order, so it never changes. Of the JDK, it uses only the
+ * decompositions of assigned characters, which Unicode keeps stable.
  * <p>
  * The engine's {@code collation_table.h} is generated from this class by
  * {@code CollationTableTests}.
@@ -77,6 +80,18 @@ public final class CollationElements {
 	private static final Map<String, String> LIGATURES = Map.of("æ", "a" + JOINER + "e", "œ", "o" + JOINER + "e", "ß",
 			"s" + JOINER + "s", "ð", "d" + JOINER, "ґ", "г" + JOINER);
 
+	private static final Pattern UNASSIGNED = Pattern.compile(
+			"[\u0378\u0379\u0380-\u0383\u038b\u038d\u03a2\u1f16\u1f17\u1f1e\u1f1f\u1f46\u1f47\u1f4e\u1f4f\u1f58\u1f5a"
+					+ "\u1f5c\u1f5e\u1f7e\u1f7f\u1fb5\u1fc5\u1fd4\u1fd5\u1fdc\u1ff0\u1ff1\u1ff5\u1fff\u2065]");
+
+	private static final Pattern INVISIBLE = Pattern
+		.compile("[\\x00-\\x1f\\x7f-\\x9f\\xad\\u200b-\\u200f\\u202a-\\u202e\\u2060-\\u206f]");
+
+	private static final Pattern MARK = Pattern.compile("[\u0300-\u036f\u0483-\u0487]");
+
+	private static final Pattern LETTER = Pattern.compile(
+			"[\u00f8-\u02c1\u02c6-\u02d1\u02ec\u02ee\u0370-\u0374\u0376-\u03f5\u03f7-\u0481\u048a-\u052f\u1e00-\u1fff]");
+
 	private static final int[][] TABLE = new int[BLOCKS.get(BLOCKS.size() - 1) + 1][];
 
 	static {
@@ -90,21 +105,25 @@ public final class CollationElements {
 	}
 
 	/**
-	 * Return the elements of a code point; none if it is invisible.
+	 * Return the elements of a code point; none if it is invisible. The caller must not
+	 * change them.
 	 */
-	public static IntStream of(int point) {
+	public static int[] of(int point) {
 		if (point < TABLE.length && TABLE[point] != null) {
-			return Arrays.stream(TABLE[point]);
+			return TABLE[point];
 		}
 		if (point >= 0xfe00 && point <= 0xfe0f || point == 0xfeff) {
-			return IntStream.empty();
+			return new int[0];
 		}
 		boolean symbol = point >= 0x2070 && point < 0x2c00 || point >= 0x1f000 && point < 0x20000;
-		return element(symbol ? OTHER_SYMBOL : OTHER_LETTER, 0);
+		return new int[] { (symbol ? OTHER_SYMBOL : OTHER_LETTER) << VARIANT_BITS };
 	}
 
 	private static IntStream derive(int point, int variant) {
 		String text = Character.toString(point);
+		if (UNASSIGNED.matcher(text).matches()) {
+			return element(OTHER_SYMBOL, 0);
+		}
 		String small = Cases.lower(text);
 		if (ORDER.indexOf(small) > 0 && point != 'İ') {
 			return element(ORDER.indexOf(small), small.equals(text) ? variant : variant | CAPITAL);
@@ -121,11 +140,11 @@ public final class CollationElements {
 		if (!plain.equals(text)) {
 			return derive(plain, (plain.length() > 1 || point == 'µ') ? LIGATURE : OTHER_FORM);
 		}
-		return switch (Character.getType(point)) {
-			case Character.CONTROL, Character.FORMAT -> IntStream.empty();
-			case Character.NON_SPACING_MARK -> derive(JOINER, variant);
-			default -> element(Character.isLetter(point) ? OTHER_LETTER : OTHER_SYMBOL, 0);
-		};
+		if (INVISIBLE.matcher(text).matches()) {
+			return IntStream.empty();
+		}
+		return MARK.matcher(text).matches() ? derive(JOINER, variant)
+				: element(LETTER.matcher(text).matches() ? OTHER_LETTER : OTHER_SYMBOL, 0);
 	}
 
 	private static IntStream derive(String parts, int variant) {

@@ -12,11 +12,6 @@ import org.slf4j.LoggerFactory;
  */
 public enum Difference {
 
-	TEXT_ORDER(
-			"Texts are sorted by code point, as with PostgreSQL's locale C: Z comes before a, and letters with accents come last. "
-					+ "For an alphabetical order outside of triggers, set unicodeOrder=true (spring.datasource.dqlite.unicode-order). "
-					+ "To keep this order without a warning, set that Spring property to false"),
-
 	/** A rounded integer that is divided in a definition. */
 	STORED_DIVISION(
 			"In a CHECK, a generated column, an index or a trigger, this drops the fraction that a query keeps. "
@@ -116,14 +111,6 @@ public enum Difference {
 
 	Difference(String message) {
 		this.message = message;
-	}
-
-	/**
-	 * Log this difference only at DEBUG from now on, because the application has chosen
-	 * it.
-	 */
-	public void accept() {
-		warned.add(this);
 	}
 
 	/**

@@ -20,6 +20,7 @@ public final class JavaFunctions {
 
 	private static List<JavaFunction> table() {
 		List<JavaFunction> table = new ArrayList<>();
+		table.add(new JavaFunction("dqlite_order_key", 1, (x) -> UnicodeCollation.key(x.text(0))));
 		return List.copyOf(table);
 	}
 

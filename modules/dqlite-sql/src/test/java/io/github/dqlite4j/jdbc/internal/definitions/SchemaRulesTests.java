@@ -81,8 +81,8 @@ class SchemaRulesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "create table t(a,b)", "create table t (key text primary key, comment text, charset text)",
-			"create table t (a text default 'no comment', [1] int, [] text) -- comment 'x'",
+	@ValueSource(strings = { "create table t(a,b)", "create table t (key uuid primary key, comment int, charset int)",
+			"create table t (a blob default 'no comment', [1] int, [] int) -- comment 'x'",
 			"create table t (a int, -- first\n b real default -1.5 /* second */, c blob default x'00', [b c] [int])",
 
 			"create table t (a int, b int generated always as (a + 1) stored, check (a > 0) unique(a, b)) strict",

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
@@ -118,12 +119,15 @@ public record TableShape(List<String> columns, Map<String, String> types, Map<St
 	/**
 	 * Return the definition of a column for stored rows, which has the same affinity.
 	 * Otherwise, the engine could not use indexes in queries for earlier states. The type
-	 * {@code ANY} only keeps all values unchanged in STRICT tables, so it is left out.
+	 * {@code ANY} only keeps all values unchanged in STRICT tables, so it is left out. A
+	 * key has no alphabetical order there, which would keep a plain SQLite from reading
+	 * it.
 	 */
 	String definition(String column) {
 		String type = this.types.getOrDefault(column, "");
 		return Database.quote(column) + " "
-				+ this.key.getOrDefault(column, SqlType.affinity(type).equals("BLOB") ? "" : type);
+				+ this.key.getOrDefault(column, SqlType.affinity(type).equals("BLOB") ? "" : type)
+					.replace(CollationNames.ALPHABETICAL, CollationNames.BINARY);
 	}
 
 	/**

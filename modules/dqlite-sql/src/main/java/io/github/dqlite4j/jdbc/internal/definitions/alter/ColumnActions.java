@@ -29,6 +29,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
+import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -263,13 +265,19 @@ final class ColumnActions {
 	}
 
 	/**
-	 * A text keeps its collation unless the new type names one. In MySQL, it is that of
-	 * the table.
+	 * A new type without COLLATE has the order of the database, as in PostgreSQL. But a
+	 * text keeps a collation that ignores the case, which in MySQL is that of the table,
+	 * and one without a collation stays so until it is converted.
 	 */
 	private static void keepCollation(ColumnDraft column, ColumnDraft translated, boolean collated) {
-		if (!translated.has(Kind.COLLATE) && !collated && !column.type().equalsIgnoreCase("citext")
-				&& TypeConversion.isText(translated.type())) {
-			translated.set(Kind.COLLATE, column.clause(Kind.COLLATE));
+		if (collated || !DatabaseOrder.appliesTo(TypeName.parse(column.type()))
+				|| !DatabaseOrder.appliesTo(TypeName.parse(translated.type()))) {
+			return;
+		}
+		Clause own = column.clause(Kind.COLLATE);
+		if (own == null || own.node().detail() instanceof Constraint.Collation collation
+				&& !CollationNames.hasExactEquality(collation.name())) {
+			translated.set(Kind.COLLATE, own);
 		}
 	}
 

@@ -1,33 +1,28 @@
 package io.github.dqlite4j.jdbc.internal.definitions.clauses;
 
-import java.util.Locale;
+import java.sql.SQLException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
+import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Translates the names of collations. Those of PostgreSQL only sort: equal texts are the
- * same under each. Those of MySQL that end with {@code _ci} ignore the case.
+ * Writes the COLLATE of a column or an index for SQLite.
  * <p>
  * {@code COLLATE utf8mb4_general_ci} becomes {@code COLLATE NOCASE}.
  */
 public final class Collations {
 
 	public static final String IGNORING_CASE = "COLLATE NOCASE";
-
-	private static final Set<String> NATIVE = Set.of("BINARY", "NOCASE", "RTRIM");
-
-	private static final Pattern FOREIGN = Pattern.compile("DEFAULT|C|POSIX|UNICODE|.*[-_.].*");
-
-	private static final Pattern BY_CODE_POINT = Pattern.compile("DEFAULT|POSIX|UCS_BASIC|PG_C_UTF8|C(\\..*)?|.*_BIN");
 
 	private static final Logger logger = LoggerFactory.getLogger(Collations.class);
 
@@ -45,38 +40,10 @@ public final class Collations {
 	}
 
 	/**
-	 * Return whether a name says by itself how texts compare here.
-	 */
-	public static boolean hasMeaning(String written) {
-		String name = written.toUpperCase(Locale.ROOT);
-		return NATIVE.contains(name) || name.endsWith("_CI") || BY_CODE_POINT.matcher(name).matches();
-	}
-
-	/**
-	 * Return whether a name has the form of a built-in collation of another database.
-	 */
-	public static boolean isForeign(String name) {
-		return FOREIGN.matcher(name.toUpperCase(Locale.ROOT)).matches();
-	}
-
-	/**
 	 * Return the built-in collation of a locale, such as {@code de-x-icu} or {@code C}.
 	 */
 	public static String ofLocale(String locale) {
-		return BY_CODE_POINT.matcher(locale.toUpperCase(Locale.ROOT)).matches() ? locale : locale + "-x-icu";
-	}
-
-	/**
-	 * Warn once of a collation of a language, whose order is lost.
-	 */
-	public static void warnOfOrder(String column, Constraint.Collation collation) {
-		if (stored(collation).isEmpty() && !BY_CODE_POINT.matcher(collation.name().toUpperCase(Locale.ROOT)).matches()
-				&& warned.add(collation.name())) {
-			logger.warn(
-					"The collation {} of the column {} has no effect: texts are sorted by code point, so Z comes "
-							+ "before a. With unicodeOrder=true, all are in one alphabetical order",
-					collation.name(), column);
-		}
+		return CollationNames.isByCodePoint(locale) ? locale : locale + "-x-icu";
 	}
 
 	/**
@@ -104,23 +71,20 @@ public final class Collations {
 	}
 
 	/**
-	 * Return the clause for SQLite; empty if the collation changes nothing.
+	 * Return the clause for SQLite; empty for the order of the database.
+	 * @throws SQLException if it names an order that the engine lacks
 	 */
-	public static String stored(Constraint.Collation collation) {
-		String name = collation.name().toUpperCase(Locale.ROOT);
-		if (NATIVE.contains(name) || !isForeign(name)) {
-			return collation.place().text();
+	public static String stored(Constraint.Collation collation) throws SQLException {
+		String name = collation.name();
+		if (CollationNames.isDefault(name)) {
+			return "";
 		}
-		return name.endsWith("_CI") ? IGNORING_CASE : "";
-	}
-
-	/**
-	 * Like {@link #stored}, for a column of texts. {@code COLLATE "C"} becomes
-	 * {@code COLLATE BINARY}. That is SQLite's default, but it exempts the column from
-	 * {@code unicodeOrder}.
-	 */
-	public static String ofColumn(Constraint.Collation collation) {
-		return Set.of("C", "POSIX", "ucs_basic").contains(collation.name()) ? "COLLATE BINARY" : stored(collation);
+		if (CollationNames.ignoresCase(name)) {
+			return IGNORING_CASE;
+		}
+		String known = CollationNames.ofEngine(name);
+		return (known == null) ? collation.place().text()
+				: known.equals(CollationNames.ALPHABETICAL) ? DatabaseOrder.chosen(name) : "COLLATE " + known;
 	}
 
 }

@@ -59,7 +59,7 @@ public final class ChildRows {
 		return reference.columns().size() == 1 && !session
 			.rows("""
 					SELECT 1 FROM pragma_index_list(?1, ?2) l, pragma_index_xinfo(l.name, ?2) c
-					WHERE NOT l.partial AND c.seqno = 0 AND c.name = ?3 COLLATE NOCASE AND c.coll = 'BINARY'""",
+					WHERE NOT l.partial AND c.seqno = 0 AND c.name = ?3 COLLATE NOCASE AND c.coll IN ('BINARY', 'dqlite_unicode')""",
 					reference.child().name(), reference.child().schema(), reference.columns().get(0))
 			.isEmpty();
 	}

@@ -61,7 +61,7 @@ public final class CreateTable {
 		for (String statement : table.before()) {
 			session.execute(statement);
 		}
-		session.executeWithoutRules(table.sql());
+		session.executeWithoutRules(definition.withoutRowid() ? withRowidIfNeeded(name, table.sql()) : table.sql());
 
 		for (String statement : table.after()) {
 			session.execute(statement);
@@ -81,6 +81,11 @@ public final class CreateTable {
 		if (table.calculates() || !definition.constraints(Constraint.Kind.FOREIGN_KEY).isEmpty()) {
 			check(new TableDraft(catalog.get(name).object()), catalog);
 		}
+	}
+
+	private static String withRowidIfNeeded(ObjectName name, String sql) {
+		TableDraft draft = new TableDraft(name.text(), sql);
+		return (draft.primaryKey() != null && draft.hasRowid()) ? draft.toString() : sql;
 	}
 
 	private static void check(TableDraft table, StoredSchema catalog) throws SQLException {

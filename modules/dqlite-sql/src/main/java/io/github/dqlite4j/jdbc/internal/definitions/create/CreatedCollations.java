@@ -4,6 +4,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
@@ -11,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.StoredDefinitions;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -18,7 +21,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs CREATE and DROP COLLATION. A created collation is another name for the built-in
@@ -41,7 +43,7 @@ public final class CreatedCollations {
 			throw Refusals.unsupported("The nondeterministic collation " + name,
 					"remove it, and declare the columns as CITEXT, or compare lower(column)");
 		}
-		if (Collations.hasMeaning(name)) {
+		if (CollationNames.isReserved(name)) {
 			throw Refusals.unsupported("A new collation with the name " + name,
 					"that name has a meaning in SQLite or MySQL: choose another one");
 		}
@@ -58,7 +60,7 @@ public final class CreatedCollations {
 			return Collations.ofLocale(collation.source());
 		}
 		String found = find(collation.source(), session);
-		if (found == null && !Collations.isForeign(collation.source())) {
+		if (found == null && !CollationNames.isForeign(collation.source())) {
 			throw missing(collation.source(), "create it first");
 		}
 		return (found != null) ? found : collation.source();
@@ -121,7 +123,7 @@ public final class CreatedCollations {
 			if (tokens.get(i).is("COLLATE")) {
 				boolean qualified = i + 3 < tokens.size() && tokens.get(i + 2).text().equals(".");
 				SqlToken name = tokens.get(i + (qualified ? 3 : 1));
-				if (name.type() != SqlToken.Type.SYMBOL && !Collations.hasMeaning(name.name())) {
+				if (name.type() != SqlToken.Type.SYMBOL && !CollationNames.isReserved(name.name())) {
 					uses.add(new Constraint.Collation(new Place(sql, tokens.get(i).start(), name.end()), name.name()));
 				}
 			}

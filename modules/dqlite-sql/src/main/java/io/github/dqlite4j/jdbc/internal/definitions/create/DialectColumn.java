@@ -21,6 +21,8 @@ import io.github.dqlite4j.jdbc.internal.definitions.clauses.Edits;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
+import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
@@ -79,6 +81,11 @@ final class DialectColumn {
 	private boolean refers;
 
 	/**
+	 * Whether it keeps a COLLATE that it was written with.
+	 */
+	private boolean collated;
+
+	/**
 	 * The options of the sequence for a column that counts and is not the primary key.
 	 */
 	private @Nullable String sequenceOptions;
@@ -107,9 +114,9 @@ final class DialectColumn {
 			translate(clause);
 			DialectConstraint.options(clause, this.edits, this.refers);
 		}
-		if (!this.column.has(Constraint.Kind.COLLATE) && (IGNORING_CASE.contains(this.type.name())
-				|| this.table.ignoresCase() && Collations.isText(this.type))) {
-			this.added.add(0, Collations.IGNORING_CASE);
+		String collation = this.collated ? "" : impliedCollation();
+		if (!collation.isEmpty()) {
+			this.added.add(0, collation);
 		}
 		if (this.sequenceOptions != null) {
 			String sequence = this.table.surroundings().freeSequenceName(this.table.name() + "_" + this.name + "_seq");
@@ -133,6 +140,39 @@ final class DialectColumn {
 				: form != StoredForm.NONE && this.table.surroundings().gives(form);
 		int start = (comment != null) ? place.sql().lastIndexOf(comment, place.start()) : place.start();
 		this.edits.replace(place.part(start, place.end()), withDeclaration(marked ? form.marked(stored) : stored));
+	}
+
+	/**
+	 * Return the collation that its type, its table or its database gives it, or an empty
+	 * text.
+	 */
+	private String impliedCollation() throws SQLException {
+		if (IGNORING_CASE.contains(this.type.name())) {
+			return Collations.IGNORING_CASE;
+		}
+		if (!DatabaseOrder.appliesTo(this.type) || !EnumColumn.labels(this.column).isEmpty()) {
+			return "";
+		}
+		if (!this.table.collation().isEmpty()) {
+			return this.table.collation();
+		}
+		return (this.table.takesOrder() && this.table.surroundings().sortsAlphabetically()) ? DatabaseOrder.MARK : "";
+	}
+
+	/**
+	 * In PostgreSQL, a {@code citext} ignores the case under each collation.
+	 */
+	private void translateCollation(Constraint clause, Constraint.Collation collation) throws SQLException {
+		String stored = Collations.stored(collation);
+		if (IGNORING_CASE.contains(this.type.name()) && CollationNames.isForeign(collation.name())) {
+			if (CollationNames.isByCodePoint(collation.name())) {
+				throw Refusals.unsupported("The collation " + collation.name() + " of the CITEXT " + this.name,
+						"remove it, or declare TEXT");
+			}
+			stored = "";
+		}
+		this.collated = !stored.isEmpty();
+		replace(clause.main(), stored);
 	}
 
 	/**
@@ -213,7 +253,8 @@ final class DialectColumn {
 
 	private String arrayType() throws SQLException {
 		for (Constraint clause : this.column.constraints()) {
-			if (clause.detail() instanceof Constraint.Collation collation && !Collations.stored(collation).isEmpty()) {
+			if (clause.detail() instanceof Constraint.Collation collation
+					&& (CollationNames.ignoresCase(collation.name()) || !CollationNames.isForeign(collation.name()))) {
 				throw Refusals.unsupported("A collation of the array " + this.name, "remove it");
 			}
 		}
@@ -321,9 +362,7 @@ final class DialectColumn {
 			DialectConstraint.reference(reference, this.edits);
 		}
 		else if (clause.detail() instanceof Constraint.Collation collation) {
-			Collations.warnOfOrder(this.name, collation);
-			replace(clause.main(), ArrayType.isWritten(this.type.place().text()) ? Collations.stored(collation)
-					: Collations.ofColumn(collation));
+			translateCollation(clause, collation);
 		}
 		else if (clause.detail() instanceof Constraint.Identity identity) {
 			translateIdentity(identity);

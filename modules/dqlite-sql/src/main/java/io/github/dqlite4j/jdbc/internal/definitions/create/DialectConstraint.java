@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.definitions.create;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -173,11 +174,16 @@ final class DialectConstraint {
 		if (key.terms().stream().anyMatch((term) -> !term.prefix().isEmpty())) {
 			throw Refusals.unsupported("A primary key of a prefix", "remove the length behind the column");
 		}
-		List<IndexTerm> terms = key.terms().stream().map(IndexTerm::new).toList();
-		if (key.foreign() || nameless || terms.stream().anyMatch((term) -> term.isForeign(false))) {
-			this.edits.replace(upTo(constraint, constraint.main().end()), label(constraint, key.name())
-					+ ((constraint.kind() == Constraint.Kind.PRIMARY_KEY) ? "PRIMARY KEY" : "UNIQUE")
-					+ terms.stream().map((term) -> term.stored(false)).collect(Collectors.joining(", ", " (", ")")));
+		List<String> terms = new ArrayList<>();
+		for (Term term : key.terms()) {
+			terms.add(new IndexTerm(term).stored(false));
+		}
+		if (key.foreign() || nameless
+				|| !terms.equals(key.terms().stream().map((term) -> term.place().text()).toList())) {
+			this.edits.replace(upTo(constraint, constraint.main().end()),
+					label(constraint, key.name())
+							+ ((constraint.kind() == Constraint.Kind.PRIMARY_KEY) ? "PRIMARY KEY" : "UNIQUE") + " ("
+							+ String.join(", ", terms) + ")");
 		}
 		else {
 			label(constraint, this.edits);

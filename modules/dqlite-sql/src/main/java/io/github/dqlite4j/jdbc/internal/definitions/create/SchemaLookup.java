@@ -36,6 +36,11 @@ public interface SchemaLookup {
 	boolean gives(StoredForm form) throws SQLException;
 
 	/**
+	 * Return whether new texts get the alphabetical order.
+	 */
+	boolean sortsAlphabetically() throws SQLException;
+
+	/**
 	 * Return whether this translation is the one to store. Only that may refuse a name,
 	 * so that {@code IF NOT EXISTS} skips a table with any types.
 	 */
@@ -45,6 +50,8 @@ public interface SchemaLookup {
 
 	static SchemaLookup of(SchemaSession session) {
 		return new SchemaLookup() {
+
+			private @Nullable Boolean alphabetical;
 
 			@Override
 			public @Nullable List<String> labels(String type) throws SQLException {
@@ -64,6 +71,14 @@ public interface SchemaLookup {
 			@Override
 			public boolean gives(StoredForm form) throws SQLException {
 				return session.allHaveForms();
+			}
+
+			@Override
+			public boolean sortsAlphabetically() throws SQLException {
+				if (this.alphabetical == null) {
+					this.alphabetical = session.sortsAlphabetically();
+				}
+				return this.alphabetical;
 			}
 
 		};
@@ -106,6 +121,12 @@ public interface SchemaLookup {
 
 		@Override
 		public boolean gives(StoredForm form) {
+			this.asked = true;
+			return false;
+		}
+
+		@Override
+		public boolean sortsAlphabetically() {
 			this.asked = true;
 			return false;
 		}

@@ -62,7 +62,7 @@ public final class CreateIndex {
 	 */
 	private final boolean foreign;
 
-	private CreateIndex(Statement.Index index, String sql) {
+	private CreateIndex(Statement.Index index, String sql) throws SQLException {
 		this.index = index;
 		this.sql = sql;
 		this.name = index.name();
@@ -70,11 +70,14 @@ public final class CreateIndex {
 		this.unique = index.unique();
 		this.conditional = index.written().conditional();
 		this.terms = index.list().stream().map(IndexTerm::new).toList();
-		this.foreign = index.written().foreign()
-				|| this.terms.stream().anyMatch((term) -> term.isForeign(index.unique()));
+		boolean anyForeign = index.written().foreign();
+		for (IndexTerm term : this.terms) {
+			anyForeign |= term.isForeign(index.unique());
+		}
+		this.foreign = anyForeign;
 	}
 
-	public static SchemaChange plan(Statement.Index tree, String sql) {
+	public static SchemaChange plan(Statement.Index tree, String sql) throws SQLException {
 		CreateIndex index = new CreateIndex(tree, sql);
 		if (tree.unique() && tree.terms()
 			.stream()
@@ -172,7 +175,7 @@ public final class CreateIndex {
 		return this.name.contains(".") ? new StoredSchema(session).freeName(this.name) : this.table + "." + this.name;
 	}
 
-	private String orderedBody() {
+	private String orderedBody() throws SQLException {
 		List<String> values = new ArrayList<>();
 		for (IndexTerm term : this.terms) {
 			String value = term.value(this.unique);

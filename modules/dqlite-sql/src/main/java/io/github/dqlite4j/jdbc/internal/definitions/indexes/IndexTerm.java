@@ -1,5 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.definitions.indexes;
 
+import java.sql.SQLException;
+
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Edits;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -33,7 +35,7 @@ public record IndexTerm(Term term) {
 	/**
 	 * Return the collation and the direction, with the blank before them.
 	 */
-	String order() {
+	String order() throws SQLException {
 		Place place = this.term.place();
 		Edits edits = new Edits(place);
 		Constraint.Collation collation = this.term.collation();
@@ -66,11 +68,11 @@ public record IndexTerm(Term term) {
 				: expression();
 	}
 
-	public String stored(boolean unique) {
+	public String stored(boolean unique) throws SQLException {
 		return value(unique) + order();
 	}
 
-	public boolean isForeign(boolean unique) {
+	public boolean isForeign(boolean unique) throws SQLException {
 		return !stored(unique).equals(this.term.place().text());
 	}
 

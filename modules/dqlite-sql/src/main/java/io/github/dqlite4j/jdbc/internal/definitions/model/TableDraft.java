@@ -7,12 +7,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.schema.EngineNames;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The columns and constraints of a stored table while they are changed. What is not
@@ -171,8 +173,16 @@ public final class TableDraft {
 		});
 	}
 
+	/**
+	 * Return whether the table will have a rowid. Without one, a plain SQLite could read
+	 * no row by a key that has one of our collations.
+	 */
 	public boolean hasRowid() {
-		return !this.parsed.withoutRowid() || primaryKey() == null;
+		Clause key = primaryKey();
+		return !this.parsed.withoutRowid() || key == null || EngineNames.firstIn(key.toString()) != null
+				|| this.columns.stream()
+					.anyMatch((column) -> ObjectName.isAmong(column.name(), key.columns())
+							&& EngineNames.firstIn(column.text(Kind.COLLATE)) != null);
 	}
 
 	/**

@@ -59,6 +59,11 @@ public interface SchemaSession extends StoredStatements {
 	boolean allHaveForms() throws SQLException;
 
 	/**
+	 * Return whether a new column of texts gets the alphabetical order.
+	 */
+	boolean sortsAlphabetically() throws SQLException;
+
+	/**
 	 * Return whether somebody looks at the steps to learn what they do to a table with
 	 * rows, although it has none here.
 	 */

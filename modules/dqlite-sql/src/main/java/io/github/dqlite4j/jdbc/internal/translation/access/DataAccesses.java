@@ -119,7 +119,7 @@ public record DataAccesses(Catalog catalog, Conditions conditions) {
 		for (Statement.Assignment assignment : change.assignments()) {
 			String column = assignment.columns().get(0);
 			StoredType type = (table != null) ? table.storedTypes().get(column) : null;
-			if (type == null || !type.collation().isEmpty() || assignment.columns().size() > 1) {
+			if (type == null || !type.hasExactEquality() || assignment.columns().size() > 1) {
 				return null;
 			}
 			differences.add(Quoting.name(column) + " IS NOT (" + assignment.value().place().text() + ")");

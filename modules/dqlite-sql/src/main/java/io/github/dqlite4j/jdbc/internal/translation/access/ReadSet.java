@@ -271,7 +271,7 @@ final class ReadSet {
 			.findFirst()
 			.orElseThrow();
 		String column = equality.of(partner).iterator().next();
-		if (partner.table != null && partner.type(column).collation().isEmpty()) {
+		if (partner.table != null && partner.type(column).hasExactEquality()) {
 			filter(source,
 					"%s IN (SELECT %s FROM %s)".formatted(Quoting.name(equality.of(source).iterator().next()),
 							Quoting.name(column), Quoting.name(partner.name)),

@@ -88,13 +88,13 @@ public final class ArrayValues {
 	 * integer becomes its sign and 16 hex digits, so <code>{1,10}</code> follows
 	 * <code>{1,9}</code>. Texts are compared by code point.
 	 */
-	public static String sortKey(Value array) throws SQLException {
+	public static String sortKey(Value array, boolean alphabetical) throws SQLException {
 		ArrayType type = type(array);
 		if (!isPlain(type) || !type.labels().isEmpty()) {
 			throw refusal("Sorting by an array of the type " + type);
 		}
 		String element = (type.elements().kind() == Kind.INTEGER) ? "ifnull(atom >= 0, 2) || printf('%016x', atom)"
-				: "iif(atom ISNULL, '2', '1' || hex(atom) || '00')";
+				: "iif(atom ISNULL, '2', '1' || " + (alphabetical ? "dqlite_order_key(atom))" : "hex(atom) || '00')");
 		return overElements(array, "NULL",
 				"SELECT ifnull(group_concat(" + element + ", ''), '') FROM json_each(dqlite_left)");
 	}

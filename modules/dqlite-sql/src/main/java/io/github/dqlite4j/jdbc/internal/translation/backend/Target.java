@@ -9,8 +9,8 @@ package io.github.dqlite4j.jdbc.internal.translation.backend;
  * @param use where the SQL runs
  * @param keepsSqliteRules whether a trigger or index gets neither PostgreSQL's rules nor
  * guards. That is for SQL that must have the bytes of a stored view or index
- * @param unicodeOrder whether the {@code TextOrder} applies; never for a part of the
- * schema
+ * @param unicodeOrder whether columns without a collation are sorted alphabetically too;
+ * never for a part of the schema
  * @param rowLocks whether locks name their rows and keys; only for a statement
  * @param hasForms whether the leader has the {@code JavaFunctions}, and runs our
  * functions from a schema

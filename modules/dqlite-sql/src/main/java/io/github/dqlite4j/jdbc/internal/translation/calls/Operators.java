@@ -2,11 +2,10 @@ package io.github.dqlite4j.jdbc.internal.translation.calls;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Arithmetic;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
@@ -41,7 +40,7 @@ public record Operators(Context context) {
 				Value.of(new Splice(unary.place()).put(unary.operand(), DecimalSql.number(this.context, value)).text(),
 						Kind.BOOLEAN);
 			case "COLLATE" -> value.is(Form.DIGITS) ? value : (value.is(Kind.TEXT) || value.is(Kind.ARRAY))
-					? value.derived(collated(unary, value)) : Value.of(sql, Kind.UNKNOWN);
+					? value.derived(collated(unary, value)) : Value.of(collated(unary, value), Kind.UNKNOWN);
 			default -> Value.of(sql, unary.operator().equals("~") ? Kind.INTEGER : Kind.BOOLEAN);
 		};
 	}
@@ -50,13 +49,12 @@ public record Operators(Context context) {
 	 * {@code a COLLATE "C"} becomes {@code a COLLATE BINARY}.
 	 */
 	private static String collated(Expression.Unary unary, Value value) throws SQLException {
-		Place place = unary.place();
-		Splice text = new Splice(place).put(unary.operand(), value.sql());
-		String name = unary.collation();
-		boolean quoted = !place.text().endsWith(name);
-		return (quoted && Set.of("C", "POSIX").contains(name) || name.equalsIgnoreCase("ucs_basic"))
-				? text.text(place.part(place.start(), place.end() - name.length() - (quoted ? 2 : 0))) + " BINARY"
-				: text.text();
+		if (CollationNames.isDefault(unary.collation())) {
+			return value.sql();
+		}
+		String known = CollationNames.ofEngine(unary.collation());
+		return (known != null) ? value.sql() + " COLLATE " + known
+				: new Splice(unary.place()).put(unary.operand(), value.sql()).text();
 	}
 
 	public Value binary(Expression.Binary binary, Value left, Value right) throws SQLException {

@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.analysis.JoinedTables;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -19,14 +21,12 @@ import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
-import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what the engine accepts, but with another meaning than PostgreSQL.
@@ -204,11 +204,6 @@ public record SemanticDifferences(Context context) {
 	 */
 	public void ordered(Expression term, Value value) {
 		Table.Column column = value.column();
-		if (this.context.isQueryOrWrite() && value.is(Kind.TEXT) && value.known() == null
-				&& EnumOrder.forSorting(value) == null && !(term.bare() instanceof Expression.Unary)
-				&& !this.context.target().unicodeOrder() && !this.context.analysis().of(term).byCodePoint()) {
-			Difference.TEXT_ORDER.appliesTo((column != null) ? column.fullName() : "A calculated text");
-		}
 		if (column != null) {
 			Casts.warnOfWrittenType(column.declaredType());
 		}

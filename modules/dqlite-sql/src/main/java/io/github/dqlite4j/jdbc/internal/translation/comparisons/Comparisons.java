@@ -257,10 +257,8 @@ public final class Comparisons {
 			return new TextOrder(context).apply(collation, group(context, value));
 		}
 		if (value.is(Kind.ARRAY)) {
-			if (context.target().unicodeOrder() && ArrayValues.type(value).elements().kind() == Kind.TEXT) {
-				throw ArrayValues.refusal("With unicodeOrder, sorting by an array of texts");
-			}
-			return ArrayValues.sortKey(value);
+			return ArrayValues.sortKey(value, ArrayValues.type(value).elements().kind() == Kind.TEXT
+					&& new TextOrder(context).isAlphabetical(term));
 		}
 		EnumOrder labels = EnumOrder.forSorting(value);
 		if (labels != null) {

@@ -4,6 +4,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.analysis.OrderSource;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -13,11 +16,11 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Ranges;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.SpellingLookup;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets an index find the texts that begin like a pattern. The engine does that itself
- * only for a column, and a pattern that is neither calculated nor blind to case.
+ * only for a column in the order of code points, and a pattern that is neither calculated
+ * nor blind to case.
  * <p>
  * {@code lower(name) LIKE 'ab%'} becomes
  * {@code (dqlite_lower(name)) GLOB 'ab*' AND (likelihood(lower(name) >= …) …)}.
@@ -30,6 +33,13 @@ public final class PrefixRanges {
 	 */
 	private static final int RANGES = 3;
 
+	/**
+	 * Follows a prefix to give a text behind all that begin with it, in either order. The
+	 * engine sorts the first byte behind all characters. For the development node, SQLite
+	 * decodes all five as the last character of Unicode.
+	 */
+	private static final String ALPHABETICAL_END = " || x'ff848fbfbf'";
+
 	private PrefixRanges() {
 	}
 
@@ -39,8 +49,8 @@ public final class PrefixRanges {
 	public static @Nullable String ofPattern(Context context, Expression.Like like, Value rows, Value pattern,
 			@Nullable Value escape) throws SQLException {
 		boolean glob = like.operator().equals("GLOB");
-		boolean byEngine = rows.column() != null && pattern.known() != null
-				&& (escape == null || escape.text() != null);
+		boolean byEngine = rows.column() != null && pattern.known() != null && (escape == null || escape.text() != null)
+				&& !isAlphabetical(context, rows);
 		if (like.negated() || byEngine
 				|| !glob && !(like.operator().equals("LIKE") && context.backend().hasTextFunctions())
 				|| escape != null && escape.known() == null || !applies(context, rows, like.pattern())) {
@@ -100,18 +110,32 @@ public final class PrefixRanges {
 					: Ranges.between(term, extreme("min", "first", folded, key),
 							extreme("max", "last", folded, key) + SpellingLookup.END);
 		}
+		String last = isAlphabetical(context, rows) ? alphabeticalEnd(prefix) : prefix + SpellingLookup.END;
 		if (lookup != null) {
-			return Ranges.between(term, prefix, end(lookup, prefix));
+			return Ranges.between(term, prefix, orBytes(lookup, last));
 		}
-		String range = Ranges.between(term, prefix, prefix + SpellingLookup.END);
+		String range = Ranges.between(term, prefix, last);
 		return (key != null && key.ofJson()) ? range + " OR " + Ranges.numbers(term) : range;
+	}
+
+	private static boolean isAlphabetical(Context context, Value rows) {
+		Expression node = rows.origin().node();
+		return node != null && context.analysis().of(node).orders().stream().anyMatch(OrderSource::isAlphabetical);
+	}
+
+	/**
+	 * Return a text that is alphabetically behind all that begin with a prefix. A breve
+	 * behind a Cyrillic и makes it a later letter, so the end can't rely on that one.
+	 */
+	private static String alphabeticalEnd(String prefix) {
+		return "rtrim(" + prefix + ", 'иИ')" + ALPHABETICAL_END;
 	}
 
 	/**
 	 * A column of texts can hold bytes, which sort behind them.
 	 */
-	private static String end(SpellingLookup lookup, String prefix) {
-		return "iif(" + lookup.exists(">= x''") + ", x'ffff', " + prefix + SpellingLookup.END + ")";
+	private static String orBytes(SpellingLookup lookup, String last) {
+		return "iif(" + lookup.exists(">= x''") + ", x'ffff', " + last + ")";
 	}
 
 	private static String extreme(String aggregate, String end, String prefix, IndexKey key) {
@@ -134,7 +158,7 @@ public final class PrefixRanges {
 			ranges.add(Ranges.between(term, spelling, spelling + SpellingLookup.END));
 		}
 		ranges.add(Ranges.between(term, "ifnull(" + found + "LIMIT 1 OFFSET " + ranges.size() + "), x'')",
-				end(lookup, found + "DESC LIMIT 1)")));
+				orBytes(lookup, found + "DESC LIMIT 1)" + SpellingLookup.END)));
 		return String.join(" OR ", ranges);
 	}
 

@@ -37,6 +37,14 @@ public interface Catalog {
 	}
 
 	/**
+	 * Return whether texts that name no collation have the alphabetical order.
+	 * @throws SQLException if the schema can't be read
+	 */
+	default boolean sortsAlphabetically() throws SQLException {
+		return false;
+	}
+
+	/**
 	 * Return what has run before the statement, if it is a part of a WITH that writes.
 	 */
 	default @Nullable EarlierCtes earlierParts() {

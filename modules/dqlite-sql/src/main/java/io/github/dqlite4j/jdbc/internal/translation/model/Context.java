@@ -224,6 +224,13 @@ public final class Context {
 	}
 
 	/**
+	 * Return whether texts that name no collation have the alphabetical order.
+	 */
+	public boolean sortsAlphabetically() throws SQLException {
+		return this.catalog.sortsAlphabetically();
+	}
+
+	/**
 	 * Return a name for an added column that no other has in this statement.
 	 */
 	public String newColumnName() {
@@ -269,12 +276,12 @@ public final class Context {
 	}
 
 	/**
-	 * Return the clause COLLATE of a column, or an empty text.
+	 * Return the type of a column with its collation, which a copy of its rows lacks.
 	 */
-	public String collation(Table.Column column) throws SQLException {
+	public StoredType storedType(Table.Column column) throws SQLException {
 		Table table = StoredRows.has(column) ? null : table(null, column.table());
 		StoredType type = (table != null) ? table.storedTypes().get(column.name()) : null;
-		return (type != null) ? type.collation() : "";
+		return (type != null) ? type : StoredType.of(column.declaredType());
 	}
 
 	/**

@@ -86,7 +86,7 @@ public final class Findings {
 		/** A value that differs each time the engine calculates it. */
 		RANDOM_VALUE,
 
-		/** A collation that {@code unicodeOrder} has added. */
+		/** A collation that {@code TextOrder} has added. */
 		TEXT_COLLATION,
 
 		/** A sort key whose NULL the engine would put at the other end. */

@@ -183,9 +183,9 @@ public final class Predicates {
 						: new ArrayCalls(this.context).forms(values, orders));
 				continue;
 			}
-			String collation = orders ? this.textOrder.collation(column, values)
-					: this.textOrder.ofEquality(mark, column);
 			if (width > 1 && PaddedTexts.stayAsStored(this.context, values)) {
+				String collation = orders ? this.textOrder.collation(column, values)
+						: this.textOrder.ofEquality(mark, column);
 				text.put(column, values.stream().map((value) -> this.textOrder.apply(collation, value.sql())).toList());
 				continue;
 			}
@@ -196,6 +196,8 @@ public final class Predicates {
 				values.set(0, Calls.fraction(this.context, column.get(0), values.get(0)));
 			}
 			List<String> forms = Comparisons.forms(this.context, values, orders);
+			String collation = orders ? this.textOrder.collation(column, values, forms)
+					: this.textOrder.ofEquality(mark, column);
 			if (!collation.isEmpty()) {
 				// a condition for an index would be in the order of code points
 				text.put(column, forms.stream().map((form) -> this.textOrder.apply(collation, form)).toList());

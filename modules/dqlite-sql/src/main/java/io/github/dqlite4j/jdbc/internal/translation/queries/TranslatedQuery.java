@@ -407,7 +407,7 @@ public final class TranslatedQuery {
 	/**
 	 * A term of a compound query must match a result column, whose text may have changed.
 	 */
-	private void orderByPosition() {
+	private void orderByPosition() throws SQLException {
 		TextOrder order = new TextOrder(this.context);
 		for (Expression term : this.query.order()) {
 			int named = position(term);

@@ -111,6 +111,11 @@ public final class UnmarkedViews implements Catalog {
 	}
 
 	@Override
+	public boolean sortsAlphabetically() throws SQLException {
+		return this.stored.sortsAlphabetically();
+	}
+
+	@Override
 	public @Nullable EarlierCtes earlierParts() {
 		return this.stored.earlierParts();
 	}

@@ -13,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -38,6 +40,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
+import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -84,6 +87,10 @@ public record CreateTableAs(String schema, String name, List<Map.Entry<String, S
 			}
 			Value value = rows.firstValues().get(columns.size());
 			StoredType type = type(context, value, rows.hasOnePart());
+			if (type.collation().isEmpty() && DatabaseOrder.appliesTo(TypeName.parse(type.declared()))) {
+				Facts facts = context.analysis().of(table.query()).row().at(columns.size());
+				type = type.withCollation(new TextOrder(context).ofCopy(facts));
+			}
 			boolean widens = context.checksOnNode() && WideDecimals.isNarrow(type.declared());
 			columns.add(Map.entry(output.shownName(),
 					widens ? StoredType.of(WideDecimals.widened(type.declared())) : withForm(context, type, value)));
@@ -153,7 +160,7 @@ public record CreateTableAs(String schema, String name, List<Map.Entry<String, S
 		if (column != null && !type.copied()) {
 			// outside of a STRICT table, ANY makes numbers of texts
 			return new StoredType(declared.equalsIgnoreCase("ANY") ? "" : declared, column.labels(),
-					context.collation(column));
+					context.storedType(column).collation());
 		}
 		if (cast != null && type.kind() == value.kind() && CatalogType.named(TypeName.parse(cast).name()) != null
 				&& (value.is(Kind.TEXT) || value.is(Kind.DOUBLE) || value.is(Kind.DECIMAL))

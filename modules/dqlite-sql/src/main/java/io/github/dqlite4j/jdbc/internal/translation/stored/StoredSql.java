@@ -460,6 +460,11 @@ public final class StoredSql {
 			return this.schema.labels(type);
 		}
 
+		@Override
+		public boolean sortsAlphabetically() throws SQLException {
+			return this.schema.sortsAlphabetically();
+		}
+
 	}
 
 	/**

@@ -10,6 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -21,7 +23,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Origin.Addition;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Ignores the blanks at the end of a {@code CHAR(n)} in tests for equality. Values are
@@ -161,8 +162,8 @@ public final class PaddedTexts {
 
 	private static boolean isPlainText(Context context, Value value) throws SQLException {
 		return value.is(Kind.TEXT) && value.known() == null && !value.origin().has(Trait.COLLATE)
-				&& value.indexed() == null && (value.column() == null
-						|| Set.of("", " COLLATE BINARY").contains(context.collation(value.column())));
+				&& value.indexed() == null
+				&& (value.column() == null || context.storedType(value.column()).hasExactEquality());
 	}
 
 	/**
