@@ -852,6 +852,11 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	@Override
+	public boolean allHaveForms() throws SQLException {
+		return locked(() -> this.executor.allHaveForms(Deadline.NEVER));
+	}
+
+	@Override
 	public void endLocalSettings() throws SQLException {
 		this.runner.endLocalSettings();
 	}

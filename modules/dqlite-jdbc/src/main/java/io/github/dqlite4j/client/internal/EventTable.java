@@ -36,7 +36,8 @@ public final class EventTable {
 			+ " WHERE rowid < (SELECT (min(rowid) + max(rowid)) / 2 FROM main." + NAME + ")";
 
 	/**
-	 * The type of the row that a merge, reset or revert appends, which clears all caches.
+	 * The type of the row that a merge, reset, revert or conversion appends, which clears
+	 * all caches.
 	 */
 	public static final String DATA_REWRITTEN = "rewritten";
 

@@ -52,6 +52,12 @@ public interface CatalogConnection extends Connection {
 	void announceTable(String name);
 
 	/**
+	 * Return whether every member of the cluster can run a definition that calls our
+	 * functions, so that new columns get their stored forms.
+	 */
+	boolean allHaveForms() throws SQLException;
+
+	/**
 	 * End SET LOCAL and SET CONSTRAINTS, for a tool that only pretends to commit.
 	 * @throws SQLException if a deferred key is violated
 	 */

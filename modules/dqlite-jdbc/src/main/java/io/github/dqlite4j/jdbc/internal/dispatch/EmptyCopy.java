@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
@@ -12,7 +11,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.execution.Atomically;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.schema.DefiningRows;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 
@@ -21,11 +20,6 @@ import io.github.dqlite4j.jdbc.sql.StatementKind;
  * changes nor locks the original.
  */
 final class EmptyCopy implements AutoCloseable {
-
-	/**
-	 * The tables whose rows are definitions.
-	 */
-	private static final List<String> DEFINING_TABLES = List.of("dqlite_definition", "dqlite_sequence");
 
 	private final Runner original;
 
@@ -63,23 +57,14 @@ final class EmptyCopy implements AutoCloseable {
 				else if (!(hooked && type.equals("trigger") && name.startsWith("vc_"))) {
 					script.add(object.get(2));
 				}
-				if (schema.equals("main") && DEFINING_TABLES.contains(name)) {
-					script.addAll(inserts(name));
+				if (schema.equals("main")) {
+					script.addAll(DefiningRows.inserts(name, this::rows));
 				}
 			}
 		}
 		this.runner.sessions().session(Deadline.NEVER);
 		new SchemaStatements(this.runner, Deadline.NEVER).executeStored(script);
 		this.runner.executor().setAutoCommit(Atomically.isAlone(this.original.executor()));
-	}
-
-	private List<String> inserts(String table) throws SQLException {
-		String values = rows("SELECT name FROM pragma_table_info('" + table + "', 'main')").stream()
-			.map((column) -> "quote(" + Quoting.identifier(column.get(0)) + ")")
-			.collect(Collectors.joining(", "));
-		return rows("SELECT " + values + " FROM main." + table).stream()
-			.map((row) -> "INSERT INTO main." + table + " VALUES (" + String.join(", ", row) + ")")
-			.toList();
 	}
 
 	private List<List<String>> rows(String query) throws SQLException {

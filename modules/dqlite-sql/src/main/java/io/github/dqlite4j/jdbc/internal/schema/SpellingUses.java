@@ -216,6 +216,14 @@ public final class SpellingUses {
 	}
 
 	/**
+	 * Return whether a definition would refuse or miss the values of a column in their
+	 * stored form.
+	 */
+	public boolean asksForSpelling(String column) {
+		return this.spelledByChecks.contains(column) || this.warnings.containsKey(column);
+	}
+
+	/**
 	 * A unique key.
 	 *
 	 * @param columns its columns

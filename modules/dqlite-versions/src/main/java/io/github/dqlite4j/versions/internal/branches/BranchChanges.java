@@ -513,10 +513,19 @@ public record BranchChanges(Branches branches, String branch) {
 			throws SQLException {
 		rewritten.finish(uncommitted);
 		new ForeignKeys(this.branches, this.branch).require(result, rewritten);
-		if (this.branch.equals(Versions.MAIN)
-				&& result.database().exists("SELECT 1 FROM sqlite_schema WHERE name = ?", EventTable.NAME)) {
-			result.database()
-				.update(EventTable.INSERT, ThreadLocalRandom.current().nextLong(), 0, EventTable.DATA_REWRITTEN, "");
+		if (this.branch.equals(Versions.MAIN)) {
+			announceRewrite(result.database());
+		}
+	}
+
+	/**
+	 * Let all instances of the application clear their caches when the transaction is
+	 * committed.
+	 */
+	public static void announceRewrite(Database database) throws SQLException {
+		if (database.exists("SELECT 1 FROM sqlite_schema WHERE name = ?", EventTable.NAME)) {
+			database.update(EventTable.INSERT, ThreadLocalRandom.current().nextLong(), 0, EventTable.DATA_REWRITTEN,
+					"");
 		}
 	}
 

@@ -56,6 +56,17 @@ public record VirtualTables(Database database) {
 		return result;
 	}
 
+	/**
+	 * Rebuild the indexes of tables whose rows have changed without their triggers.
+	 */
+	public void rebuildIndexesOf(List<String> tables) throws SQLException {
+		for (VirtualTable index : all()) {
+			if (tables.stream().anyMatch((table) -> table.equalsIgnoreCase(index.content()))) {
+				rebuild(index.name());
+			}
+		}
+	}
+
 	private void rebuild(String index) throws SQLException {
 		try {
 			this.database
