@@ -38,6 +38,12 @@
 			<artifactId>jspecify</artifactId>
 		</dependency>
 		<dependency>
+			<!-- only for those that run SQLite themselves: the development node, the tool and the check of backups -->
+			<groupId>org.xerial</groupId>
+			<artifactId>sqlite-jdbc</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-test-support</artifactId>
 			<scope>test</scope>

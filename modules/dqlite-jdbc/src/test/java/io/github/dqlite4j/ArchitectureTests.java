@@ -58,6 +58,7 @@ class ArchitectureTests {
 			Map.entry("client.backup", "protocol client.net client client.internal client.backup.internal"),
 			Map.entry("client.backup.internal", "protocol client.internal"),
 			Map.entry("jdbc.internal.backup", "jdbc.internal.text"),
+			Map.entry("jdbc.internal.sqlite", "jdbc.internal.functions jdbc.internal.values jdbc.type"),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader jdbc.internal.text"),
 			Map.entry("jdbc.metadata",
 					"jdbc.internal.syntax jdbc.internal.schema protocol jdbc.internal.hook jdbc.sql "
@@ -166,7 +167,10 @@ class ArchitectureTests {
 		.haveNameMatching("java\\.net\\.(Server)?Socket|java\\.nio\\.channels\\..*");
 
 	@ArchTest
-	static final ArchRule driverOnlyDependsOnTheJdkAndSlf4j = noClasses().should()
+	static final ArchRule driverOnlyDependsOnTheJdkAndSlf4j = noClasses().that()
+		// no other package may use that one
+		.resideOutsideOfPackage(BASE + ".jdbc.internal.sqlite")
+		.should()
 		.dependOnClassesThat()
 		.resideOutsideOfPackages("io.github.dqlite4j..", "java..", "javax..", "jdk.net..", "org.slf4j..",
 				"org.jspecify..");

@@ -6,11 +6,13 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import io.github.dqlite4j.jdbc.type.TemporalText;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.Function;
+
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.sqlite.SqlFunction;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.jdbc.type.TemporalText;
 
 /**
  * The SQL functions whose answers come from the session: its clock, its time zone, and

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.Function;
 import org.sqlite.core.Codes;
 
+import io.github.dqlite4j.jdbc.internal.sqlite.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.values.JavaFunction;
 
 /**

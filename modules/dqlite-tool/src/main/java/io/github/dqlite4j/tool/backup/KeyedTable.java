@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 
@@ -58,6 +59,7 @@ record KeyedTable(SourceTable source, List<String> key, List<Reference> referenc
 					+ then.stream().filter((each) -> !now.contains(each)).toList()
 					+ ". Restore the source under another name, migrate it, and take the rows from a backup of that.");
 		}
+		requireSameForms(new Table(object.sql(), List.of()), new Table(target.definition(object.name()), List.of()));
 		if (now.size() > then.size()) {
 			warnings.accept("Restored rows of '" + name + "' get the defaults of the newer columns "
 					+ now.stream().filter((each) -> !then.contains(each)).toList() + ".");
@@ -65,6 +67,22 @@ record KeyedTable(SourceTable source, List<String> key, List<Reference> referenc
 		SourceTable table = file.table(object);
 		return new KeyedTable(table, key(table, file, target), references(table.name(), target),
 				CONFLICT.matcher(target.definition(table.name())).find());
+	}
+
+	/**
+	 * The rows are copied as they are stored, so one from before a conversion would keep
+	 * its old form in a column that promises the new one.
+	 */
+	private static void requireSameForms(Table then, Table now) {
+		List<String> converted = then.columns().stream().filter((column) -> {
+			Table.Column present = now.column(column.name());
+			return present != null && present.type().form() != column.type().form();
+		}).map(Table.Column::name).toList();
+		if (!converted.isEmpty()) {
+			throw refusal(then.name(), "stores " + converted
+					+ " in another form than the source. Restore the source under"
+					+ " another name, run 'dqlite convert' on the older of the two, and take the rows from a backup of that copy.");
+		}
 	}
 
 	/**
@@ -138,7 +156,7 @@ record KeyedTable(SourceTable source, List<String> key, List<Reference> referenc
 	String insertSql(String values) {
 		String table = Quoting.name(name());
 		// OR ABORT also overrides the statements of triggers, so it is not always used
-		return "INSERT " + (this.resolvesConflicts ? "OR ABORT " : "") + "INTO " + table + " ("
+		return SourceTable.RECHECKED_INSERT + (this.resolvesConflicts ? "OR ABORT " : "") + "INTO " + table + " ("
 				+ join(this.source.columns(), ", ", Quoting::name) + ") SELECT "
 				+ join(this.source.columns(), ", ", this::value) + " FROM (" + values
 				+ ") s WHERE NOT EXISTS (SELECT 1 FROM " + table + " t WHERE " + sameKey() + ")";

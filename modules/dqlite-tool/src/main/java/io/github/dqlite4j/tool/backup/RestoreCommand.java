@@ -272,6 +272,7 @@ public final class RestoreCommand implements Callable<Integer> {
 				RestoreTarget target = RestoreTarget.of(options, options.database())) {
 			TargetEngines engines = new TargetEngines(new Cluster(options), this.cluster.timeout());
 			requireBackup(source, options.database());
+			target.requireEngineFor(source);
 			check(source, engines, progress);
 			if (this.convertDates) {
 				source.convertDates();
@@ -280,7 +281,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			int counters = sequences.size();
 			BranchesRestore branches = new BranchesRestore(options);
 			if (source.hasVersions()) {
-				findBranches(source, branches, unpacked.path(), engines, verified, progress);
+				findBranches(source, target, branches, unpacked.path(), engines, verified, progress);
 				sequences.clear();
 			}
 			boolean replaces = replaces(target, branches, options);
@@ -328,8 +329,8 @@ public final class RestoreCommand implements Callable<Integer> {
 	 * Find and check all other files of a backup with versions, before anything is
 	 * changed.
 	 */
-	private void findBranches(SourceFile source, BranchesRestore branches, Path directory, TargetEngines engines,
-			boolean verified, Progress progress) throws IOException, SQLException {
+	private void findBranches(SourceFile source, RestoreTarget target, BranchesRestore branches, Path directory,
+			TargetEngines engines, boolean verified, Progress progress) throws IOException, SQLException {
 		Path archive = DatabaseBackup.branchesOf(source.path());
 		if (!this.withoutBranches && Files.exists(archive)) {
 			progress.showTime("unpack " + archive.getFileName());
@@ -351,6 +352,7 @@ public final class RestoreCommand implements Callable<Integer> {
 		}
 		for (Path file : branches.files()) {
 			try (SourceFile part = SourceFile.open(file)) {
+				target.requireEngineFor(part);
 				check(part, engines, progress);
 				restarts(part, source);
 			}

@@ -14,19 +14,22 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.FailureOutcome;
+import io.github.dqlite4j.jdbc.internal.schema.EngineNames;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.protocol.DatabaseName;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.github.dqlite4j.tool.cli.CommandFailure;
 
 /**
  * The database to restore into, in many transactions. While the restore is unfinished,
@@ -91,6 +94,24 @@ final class RestoreTarget implements Closeable {
 	String definition(String table) throws SQLException {
 		return String.join("", texts("SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = "
 				+ Quoting.literal(table) + " COLLATE NOCASE"));
+	}
+
+	/**
+	 * Refuse a file with a definition that a member of the cluster could not run.
+	 */
+	void requireEngineFor(SourceFile file) throws SQLException {
+		for (SchemaObject object : file.objects()) {
+			String needed = EngineNames.firstStoredBy(object.sql());
+			if (needed != null) {
+				if (!connect().unwrap(CatalogConnection.class).allHaveForms()) {
+					throw new CommandFailure("Nothing was restored: '" + object.name() + "' in " + file.path()
+							+ " needs " + needed
+							+ ", which not every member of the cluster is known to have. Run all of them with the"
+							+ " engine of this release, and finish a rolling upgrade first.");
+				}
+				return;
+			}
+		}
 	}
 
 	/**

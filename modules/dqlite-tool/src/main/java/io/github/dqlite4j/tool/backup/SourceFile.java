@@ -16,15 +16,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteJDBCLoader;
+
 import io.github.dqlite4j.client.SequenceState;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
 import io.github.dqlite4j.client.internal.EventTable;
+import io.github.dqlite4j.jdbc.internal.sqlite.SchemaFunctions;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.node.internal.libraries.NativeDependency;
 import io.github.dqlite4j.tool.backup.SchemaObject.Kind;
-import org.sqlite.SQLiteConfig;
-import org.sqlite.SQLiteErrorCode;
-import org.sqlite.SQLiteJDBCLoader;
 
 /**
  * A SQLite file, read by SQLite in one transaction, so that concurrent writes to the file
@@ -68,9 +69,7 @@ public final class SourceFile implements Closeable {
 	public static SourceFile open(Path path, String outcome) throws IOException, SQLException {
 		FileKind.requireDatabase(path, outcome);
 		NativeDependency.SQLITE_JDBC.load(path.toAbsolutePath().getParent(), SQLiteJDBCLoader::initialize);
-		SQLiteConfig config = new SQLiteConfig();
-		config.setReadOnly(true);
-		Connection connection = config.createConnection("jdbc:sqlite:" + path.toAbsolutePath());
+		Connection connection = SchemaFunctions.openFile(path);
 		boolean opened = false;
 		try {
 			connection.setAutoCommit(false);

@@ -25,6 +25,12 @@ record SourceTable(String name, List<String> columns, Map<String, String> conver
 		long rows, boolean shadow) {
 
 	/**
+	 * Begins the INSERT of rows that were accepted before. A CHECK does not judge them by
+	 * today's clock or by another time zone.
+	 */
+	static final String RECHECKED_INSERT = "INSERT /* recheck */ ";
+
+	/**
 	 * Return the expressions to copy. The rowid comes first and is kept, because an FTS
 	 * index or the application may refer to it.
 	 */
@@ -71,7 +77,8 @@ record SourceTable(String name, List<String> columns, Map<String, String> conver
 		for (boolean cast : castToText) {
 			placeholders.add(cast ? "CAST(? AS TEXT)" : "?");
 		}
-		return "INSERT INTO " + Quoting.name(this.name) + values().stream().collect(Collectors.joining(", ", " (", ")"))
+		return RECHECKED_INSERT + "INTO " + Quoting.name(this.name)
+				+ values().stream().collect(Collectors.joining(", ", " (", ")"))
 				+ placeholders.stream().collect(Collectors.joining(", ", " VALUES (", ")"));
 	}
 

@@ -22,10 +22,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteJDBCLoader;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
+
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.jdbc.internal.sqlite.SchemaFunctions;
 import io.github.dqlite4j.node.internal.libraries.NativeDependency;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
@@ -35,16 +46,6 @@ import io.github.dqlite4j.tool.cli.Progress;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
 import io.github.dqlite4j.tool.cli.internal.ScriptFile;
 import io.github.dqlite4j.tool.internal.findings.Finding;
-import org.jspecify.annotations.Nullable;
-import org.sqlite.SQLiteConfig;
-import org.sqlite.SQLiteJDBCLoader;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParseResult;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code check}: lists necessary changes in SQL scripts for another database, or in the
@@ -161,9 +162,7 @@ public final class CheckCommand implements Callable<Integer> {
 
 	private int checkFile(Path file) throws IOException, SQLException {
 		NativeDependency.SQLITE_JDBC.load(file.toAbsolutePath().getParent(), SQLiteJDBCLoader::initialize);
-		SQLiteConfig config = new SQLiteConfig();
-		config.setReadOnly(true);
-		try (Connection connection = config.createConnection("jdbc:sqlite:" + file.toAbsolutePath().toUri())) {
+		try (Connection connection = SchemaFunctions.openFile(file)) {
 			return checkData(connection);
 		}
 	}

@@ -1,13 +1,19 @@
 package io.github.dqlite4j.jdbc.internal.backup;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -43,6 +49,14 @@ public final class FileCheck {
 
 	private static final Pattern UNKNOWN_TO_SQLITE = Pattern.compile("no such (function|collation)|unknown function");
 
+	/**
+	 * Selects a query for the texts of each column that has our collation in an index.
+	 */
+	private static final String COLLATED_TEXTS = """
+			SELECT printf('SELECT "%%w" FROM main."%%w" NOT INDEXED WHERE typeof("%%w") = ''text''', k.name, t.name, k.name)
+			FROM pragma_table_list t, pragma_index_list(t.name) i, pragma_index_xinfo(i.name) k
+			WHERE i.name = %s AND k.key AND k.coll LIKE 'dqlite%%'""";
+
 	private final Connection sqlite;
 
 	private final String pragma;
@@ -56,6 +70,9 @@ public final class FileCheck {
 	private final Set<String> partialIndexes = new HashSet<>();
 
 	private final Set<String> expressionIndexes = new HashSet<>();
+
+	/** The first findings about the entries of each index on plain columns. */
+	private final Map<String, List<String>> wrongEntries = new LinkedHashMap<>();
 
 	private FileCheck(Connection sqlite, String pragma) {
 		this.sqlite = sqlite;
@@ -121,6 +138,7 @@ public final class FileCheck {
 			this.partialIndexes.addAll(texts(ObjectQueries.PARTIAL_INDEXES));
 			this.expressionIndexes.addAll(texts(ObjectQueries.EXPRESSION_INDEXES));
 			checkAll();
+			judgeEntries();
 		}
 		catch (SQLException ex) {
 			if (ex.getErrorCode() != CORRUPT) {
@@ -219,9 +237,53 @@ public final class FileCheck {
 		else if (finding.startsWith(COUNT) && this.partialIndexes.contains(finding.substring(COUNT.length()))) {
 			this.staleIndexes.add(finding.substring(COUNT.length()));
 		}
-		else if (this.damage.size() < MOST_DAMAGE) {
-			this.damage.add(finding);
+		else if (entry.matches()) {
+			addUpToLimit(this.wrongEntries.computeIfAbsent(index, (name) -> new ArrayList<>()), finding);
 		}
+		else {
+			addUpToLimit(this.damage, finding);
+		}
+	}
+
+	private static void addUpToLimit(Collection<String> findings, String finding) {
+		if (findings.size() < MOST_DAMAGE) {
+			findings.add(finding);
+		}
+	}
+
+	/**
+	 * Wrong entries are damage, unless our collation may sort the texts of the index in
+	 * another way here than in the engine.
+	 */
+	private void judgeEntries() throws SQLException {
+		for (Map.Entry<String, List<String>> index : this.wrongEntries.entrySet()) {
+			if (hasTextsThatAreNoUnicode(index.getKey())) {
+				this.staleIndexes.add(index.getKey());
+			}
+			else {
+				index.getValue().forEach((finding) -> addUpToLimit(this.damage, finding));
+			}
+		}
+	}
+
+	/**
+	 * A collation in Java gets its texts in UTF-16, where SQLite has replaced what is not
+	 * a character.
+	 */
+	private boolean hasTextsThatAreNoUnicode(String index) throws SQLException {
+		for (String query : texts(COLLATED_TEXTS.formatted(Quoting.literal(index)))) {
+			try (Statement statement = this.sqlite.createStatement(); ResultSet rows = statement.executeQuery(query)) {
+				while (rows.next()) {
+					byte[] bytes = Objects.requireNonNullElse(rows.getBytes(1), new byte[0]);
+					String text = new String(bytes, StandardCharsets.UTF_8);
+					if (!Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8)) || text.indexOf(0xFFFE) >= 0
+							|| text.indexOf(0xFFFF) >= 0) {
+						return true;
+					}
+				}
+			}
+		}
+		return false;
 	}
 
 	private List<String> texts(String sql) throws SQLException {

@@ -5,17 +5,17 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-import io.github.dqlite4j.client.backup.BackupListener;
-import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
-import io.github.dqlite4j.node.internal.libraries.NativeDependency;
-import io.github.dqlite4j.protocol.DatabaseName;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.sqlite.SQLiteConfig;
+import org.springframework.util.ClassUtils;
 import org.sqlite.SQLiteJDBCLoader;
 
-import org.springframework.util.ClassUtils;
+import io.github.dqlite4j.client.backup.BackupListener;
+import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
+import io.github.dqlite4j.jdbc.internal.sqlite.SchemaFunctions;
+import io.github.dqlite4j.node.internal.libraries.NativeDependency;
+import io.github.dqlite4j.protocol.DatabaseName;
 
 /**
  * Rejects a backup that is damaged.
@@ -40,9 +40,7 @@ public final class IntegrityCheck implements BackupListener {
 	@Override
 	public void complete(DatabaseName database, Path file) throws IOException {
 		loadSqlite(file);
-		SQLiteConfig config = new SQLiteConfig();
-		config.setReadOnly(true);
-		try (Connection connection = config.createConnection("jdbc:sqlite:" + file)) {
+		try (Connection connection = SchemaFunctions.openFile(file)) {
 			FileCheck check = FileCheck.full(connection);
 			if (!check.damage().isEmpty()) {
 				throw new IOException("The backup of database '" + database + "' is damaged: " + check.damage());

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.development;
+package io.github.dqlite4j.jdbc.internal.sqlite;
 
 import java.math.BigDecimal;
 import java.sql.SQLException;
@@ -11,10 +11,10 @@ import org.sqlite.core.Codes;
 import io.github.dqlite4j.jdbc.internal.values.JavaFunction;
 
 /**
- * One of the {@link SqlFunctions}. Its body gets and returns plain values, and an error
+ * One of our functions in SQLite. Its body gets and returns plain values, and an error
  * gets its SQLState in front of its message.
  */
-final class SqlFunction extends Function {
+public final class SqlFunction extends Function {
 
 	private final int required;
 
@@ -25,7 +25,7 @@ final class SqlFunction extends Function {
 	 * @param required how many of the first arguments make the result NULL if they are
 	 * @param body what it does
 	 */
-	SqlFunction(int required, Body body) {
+	public SqlFunction(int required, Body body) {
 		this.required = required;
 		this.body = body;
 	}
@@ -67,7 +67,10 @@ final class SqlFunction extends Function {
 		}
 	}
 
-	Object value(int index) throws SQLException {
+	/**
+	 * Return an argument that is not NULL, with the type that SQLite gives it.
+	 */
+	public Object value(int index) throws SQLException {
 		return switch (value_type(index)) {
 			case Codes.SQLITE_INTEGER -> value_long(index);
 			case Codes.SQLITE_FLOAT -> value_double(index);
@@ -92,7 +95,10 @@ final class SqlFunction extends Function {
 		return value_long(index);
 	}
 
-	String text(int index) throws SQLException {
+	/**
+	 * Return an argument as SQLite writes it, or an empty text for NULL.
+	 */
+	public String text(int index) throws SQLException {
 		return Objects.requireNonNullElse(value_text(index), "");
 	}
 
@@ -100,19 +106,28 @@ final class SqlFunction extends Function {
 		return (value_type(index) != Codes.SQLITE_NULL) ? text(index) : null;
 	}
 
-	int integer(int index) throws SQLException {
+	/**
+	 * Return an argument as the {@link #nearestInt}.
+	 */
+	public int integer(int index) throws SQLException {
 		return nearestInt(value_long(index));
 	}
 
-	static int nearestInt(long number) {
+	/**
+	 * Return a number, or the limit of an {@code int} that it exceeds.
+	 */
+	public static int nearestInt(long number) {
 		return (int) Math.max(Integer.MIN_VALUE, Math.min(number, Integer.MAX_VALUE));
 	}
 
 	/**
 	 * What a function does.
 	 */
-	interface Body {
+	public interface Body {
 
+		/**
+		 * Return the answer, or {@code null} for NULL.
+		 */
 		@Nullable Object call(SqlFunction arguments) throws SQLException;
 
 	}

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.development;
+package io.github.dqlite4j.jdbc.internal.sqlite;
 
 import java.math.BigDecimal;
 import java.sql.Connection;
