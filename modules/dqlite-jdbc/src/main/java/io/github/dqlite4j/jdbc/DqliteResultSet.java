@@ -160,9 +160,6 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		if (isArray(column)) {
 			return Objects.toString(array(column), null);
 		}
-		if (this.query != null && row.type(column - 1) == ValueType.FLOAT) {
-			this.query.noteShown(column - 1, row.getDouble(column - 1));
-		}
 		String text = PostgresText.of(type(column), known(column), row, column - 1);
 		if (text != null) {
 			return text;

@@ -3,17 +3,12 @@ package io.github.dqlite4j.types;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.github.dqlite4j.testing.Nodes;
-import io.github.dqlite4j.testing.RestoresTimeZone;
-import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,6 +16,10 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
+
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.RestoresTimeZone;
+import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,23 +60,6 @@ class DifferenceTests {
 			create table t (f real); select json_agg(t) from t                    | t.f: Its last digits
 			create table t (f real); select round(f::numeric, 2)::text from t     |
 			select md5(random()::text)                                            |
-			update item set doc = doc -> 'a'                                      | item.doc: A JSON document
-			update item set doc = coalesce(name::jsonb, '1')                      | item.doc: A JSON document
-			update item set doc = coalesce(?[text 1]::jsonb, doc)                 |
-			update item set doc = jsonb_set(doc - 'b', '{a}', doc -> 'b')         |
-			select doc::numeric from item                                         | item.doc: A JSON document
-			update item set doc = ?[text 1.0410958904109588]                      | item.doc: A JSON document
-			update item set doc = ?[text 1.0410958904109588]::jsonb               | the cast: A JSON document
-			update item set doc = ?[text 19.99]                                   |
-			update item set doc = to_jsonb(array[1, 2])                           |
-			create table t (a json_text); insert into t select doc from item      | item.doc: A JSON document
-			create table t (a json_text); update t set a = '1.0410958904109588'   |
-			create table t (n numeric, a jsonb); update t set a = to_jsonb(n)     |
-			update item set doc = to_jsonb(total)                                 | item.doc: A JSON document
-			update item set doc = to_jsonb(price)                                 |
-			update item set doc = to_jsonb(name)                                  |
-			insert into item (id, doc) select 1, jsonb_agg(name) from land        |
-			create table t (a json_text); update t set a = a -> 'a'               |
 			select id from tree order by coalesce(ip, '::1')                      | : Values of this type
 			create table t (s text default c, b bool default true, n int default null, d date default current_date) |
 			create table shift (starts timetz)                                    | : Values of this type
@@ -123,22 +105,6 @@ class DifferenceTests {
 			""")
 	void whatNeedsRowLocksIsLoggedWithoutThem(String sql, String message) throws Throwable {
 		assertLogs(message, () -> run("?rowLocks=false", sql));
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "5e-324, getString: A JSON document", "0.3,", "100," })
-	void aJsonNumberIsLoggedIfJavaWritesOtherDigits(String number, String message) throws Throwable {
-		assertLogs(message, () -> {
-			try (Connection connection = DriverManager.getConnection(url);
-					Statement statement = connection.createStatement()) {
-				connection.setAutoCommit(false);
-				statement.execute("insert into item (id, doc) values (1, '" + number + "'::jsonb)");
-				ResultSet row = statement.executeQuery("select doc from item");
-				row.next();
-				assertThat(Double.valueOf(row.getString(1))).isEqualTo(Double.valueOf(number));
-				connection.rollback();
-			}
-		});
 	}
 
 	private static void assertLogs(String message, Executable work) throws Throwable {

@@ -86,6 +86,8 @@ public final class SqlState {
 
 	public static final String BAD_COPY_FILE_FORMAT = "22P04";
 
+	public static final String UNTRANSLATABLE_CHARACTER = "22P05";
+
 	public static final String INTEGRITY_CONSTRAINT_VIOLATION = "23000";
 
 	public static final String NOT_NULL_VIOLATION = "23502";

@@ -22,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.internal.values.JavaFunction;
 import io.github.dqlite4j.jdbc.internal.values.JavaFunctions;
 import io.github.dqlite4j.jdbc.internal.values.JsonContainment;
+import io.github.dqlite4j.jdbc.internal.values.JsonbCollation;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 import io.github.dqlite4j.jdbc.internal.values.Spellings;
 import io.github.dqlite4j.jdbc.internal.values.TimeArithmetic;
@@ -142,6 +143,7 @@ public final class SchemaFunctions {
 		add("md5", 1, (x) -> Digests.md5((x.value(0) instanceof byte[] bytes) ? bytes : x.text(0)));
 		add("sha256", 1, (x) -> Digests.sha256((x.value(0) instanceof byte[] bytes) ? bytes : x.text(0)));
 		addCollation("unicode", UnicodeCollation::compare);
+		addCollation("jsonb", JsonbCollation::compare);
 		addCollation("unicode_nocase", UnicodeCollation::compareIgnoringCase);
 		addCollation("citext", (a, b) -> UnicodeCollation.compare(Cases.lower(a), Cases.lower(b)));
 	}

@@ -195,6 +195,7 @@ final class FunctionTable {
 		add("JSON_EXTRACT_PATH JSONB_EXTRACT_PATH", "json text* -> json");
 		add("JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH_TEXT", "json text* -> text");
 		add("JSONB_SET", "json any json bool? -> json");
+		add("JSONB_DELETE_PATH", "json any -> json");
 		add("JSONB_STRIP_NULLS", "json -> json");
 		add("JSONB_PATH_EXISTS", "json any -> bool");
 		add("JSONB_PATH_QUERY_FIRST JSONB_PATH_QUERY_ARRAY", "json any -> json");

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.schema;
 
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -41,6 +42,21 @@ public final class JsonColumns {
 	 */
 	public static String asStored(String declared) {
 		return WRITTEN.matcher(declared).matches() ? "`" + declared.replace("\"", "") + "`" : declared;
+	}
+
+	/**
+	 * Return whether a type of JSON, as it is written or stored, means {@code jsonb}.
+	 */
+	static boolean isJsonb(String declared) {
+		return SqlType.withoutCopied(declared).equals(JSONB) || declared.toUpperCase(Locale.ROOT).contains("JSONB");
+	}
+
+	/**
+	 * Return whether a column is a {@code jsonb} that holds its documents as they were
+	 * written, until a change to its own type gives them their {@link StoredForm}.
+	 */
+	public static boolean lacksForm(Table.Column column) {
+		return column.type().isJsonb() && column.type().form() != StoredForm.JSONB;
 	}
 
 	/**

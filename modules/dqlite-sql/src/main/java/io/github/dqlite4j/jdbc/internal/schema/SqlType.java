@@ -37,6 +37,11 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	public static final SqlType INTEGER = new SqlType(Kind.INTEGER, Integer.SIZE, -1, false);
 
 	/**
+	 * The type {@code json}, whose text counts. Any other size means {@code jsonb}.
+	 */
+	public static final SqlType PLAIN_JSON = new SqlType(Kind.JSON, -2, -1, true);
+
+	/**
 	 * The prefix of types in views of history, and in an older table from
 	 * {@code CREATE TABLE … AS}. A {@code COPIED_DATE} converts values like a
 	 * {@code DATE}, but keeps one such as {@code 'none'} instead of refusing it. Earlier
@@ -103,6 +108,7 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 			default -> (listed != null) ? ((listed == CatalogType.BIT && size > 1) ? Kind.UNKNOWN : listed.kind())
 					: WHOLE.matcher(name).find() ? Kind.INTEGER : keepsText ? Kind.TEXT : Kind.UNKNOWN;
 		};
+		size = (kind == Kind.JSON && !JsonColumns.isJsonb(declaration)) ? PLAIN_JSON.size : size;
 		return new SqlType(kind, (kind == Kind.INTEGER) ? bits(listed) : size, (kind == Kind.DECIMAL) ? scale : -1,
 				keepsText, null, copied,
 				(kind == Kind.DECIMAL && declaration.contains(WideDecimals.TYPE)) ? Width.WIDE : Width.OTHER,
@@ -162,6 +168,13 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	 */
 	public boolean isCopiedNumeric() {
 		return this.copied && this.kind == Kind.DECIMAL && !this.keepsText;
+	}
+
+	/**
+	 * Return whether this is a {@code jsonb}, with its stored form or without.
+	 */
+	public boolean isJsonb() {
+		return this.kind == Kind.JSON && this.size != PLAIN_JSON.size;
 	}
 
 	/**

@@ -18,6 +18,9 @@ import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
  */
 public enum StoredForm {
 
+	/** The text that PostgreSQL prints. */
+	JSONB(JsonColumns.JSONB),
+
 	/** Values are stored as they are written, or their type has only one spelling. */
 	NONE("(?!)");
 

@@ -8,6 +8,8 @@ import java.util.HexFormat;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -16,7 +18,7 @@ import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.internal.values.JsonbText;
 
 /**
  * Converts a parameter or literal to what a column of a type stores.
@@ -32,11 +34,6 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 	 * The name of a value that is cast, and not stored.
 	 */
 	public static final String CAST = "the cast";
-
-	/**
-	 * SQLite may write a double of more digits with 17.
-	 */
-	private static final int REWRITTEN_DIGITS = 13;
 
 	/**
 	 * PostgreSQL has no more digits after the seconds.
@@ -89,7 +86,8 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 					? new TimeValue(value).stored(this.type.kind(), digits(this.type, this.checks), refusal()) : plain;
 			case BOOLEAN -> convert(plain, "boolean", -1);
 			case UUID -> convert(plain, "uuid", -1);
-			case JSON -> (this.type.copied() && !isNumber(plain)) ? plain : json(plain);
+			case JSON -> (this.type.form() == StoredForm.JSONB) ? JsonbText.of(plain, refusal())
+					: (this.type.copied() && !isNumber(plain)) ? plain : json(plain);
 			case TEXT -> (this.checks && this.type.size() > 0) ? convert(plain, "text", this.type.size()) : plain;
 			case DOUBLE -> this.checks ? convert(plain, "double", -1) : plain;
 			default -> plain;
@@ -181,9 +179,6 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 						SqlState.INVALID_PARAMETER_VALUE);
 			}
 		}
-		if (this.checks && (!this.type.keepsText() || this.name.equals(CAST)) && isLongFraction(plain)) {
-			Difference.JSON_NUMBER.appliesTo(this.name);
-		}
 		String repeated = (this.checks && plain instanceof String text) ? JsonSyntax.repeatedKey(text) : null;
 		if (repeated != null) {
 			throw SqlErrors.data(
@@ -192,11 +187,6 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 					SqlState.DUPLICATE_JSON_OBJECT_KEY_VALUE);
 		}
 		return this.checks ? convert(plain, "json", -1) : plain;
-	}
-
-	private static boolean isLongFraction(Object plain) {
-		String text = isNumber(plain) ? plain.toString() : "";
-		return text.contains(".") && text.chars().filter(Character::isDigit).count() > REWRITTEN_DIGITS;
 	}
 
 	/**

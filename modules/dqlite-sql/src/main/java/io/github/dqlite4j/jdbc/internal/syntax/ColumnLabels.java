@@ -111,7 +111,8 @@ public final class ColumnLabels {
 			// operators that SQLite lacks are respelled as calls in parentheses
 			boolean operator = call.name().equals("PG_SIMILAR")
 					|| bare != expression && (call.name().equals("REGEXP_LIKE") || call.name().equals("JSONB_CONTAINS")
-							|| call.name().startsWith("JSONB_EXISTS") || call.name().equals("ARRAYOVERLAP"));
+							|| call.name().startsWith("JSONB_EXISTS") || call.name().equals("JSONB_DELETE_PATH")
+							|| call.name().equals("ARRAYOVERLAP"));
 			return (call.castType() != null) ? name(call.arguments().get(0))
 					: operator ? "" : RESPELLED.getOrDefault(call.name(), call.name().toLowerCase(Locale.ROOT));
 		}

@@ -1,11 +1,12 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
-import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.analysis.ConvertedString;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
@@ -22,10 +23,8 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.KeyLookups;
 import io.github.dqlite4j.jdbc.internal.translation.statements.CreateTableAs;
 import io.github.dqlite4j.jdbc.internal.translation.statements.ResultColumn;
-import io.github.dqlite4j.jdbc.internal.values.Decimals;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.values.JsonbText;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A translated statement, with the way from the application's values to its parameters.
@@ -175,6 +174,9 @@ public final class Translation {
 	 * its end.
 	 */
 	public String shown(int column, String text) {
+		if (column < this.results.size() && this.results.get(column).jsonb()) {
+			return JsonbText.orUnchanged(text);
+		}
 		if (column < this.results.size() && this.results.get(column).interval()) {
 			return Interval.shown(text);
 		}
@@ -182,17 +184,6 @@ public final class Translation {
 			return TimeValue.inLocalZone(text);
 		}
 		return (column < this.results.size() && this.results.get(column).time()) ? TimeValue.withoutZeros(text) : text;
-	}
-
-	/**
-	 * Note that a double is read as a text. Java does not always write the digits that a
-	 * JSON number had: JDK 17 writes 2e23 as 1.9999999999999998E23.
-	 */
-	public void noteShown(int column, double number) {
-		if (column < this.results.size() && this.results.get(column).json() && Double.isFinite(number)
-				&& !Decimals.survivesDouble(BigDecimal.valueOf(number))) {
-			Difference.JSON_NUMBER.appliesTo("getString");
-		}
 	}
 
 	/**

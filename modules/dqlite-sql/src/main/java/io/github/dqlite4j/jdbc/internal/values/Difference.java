@@ -26,10 +26,6 @@ public enum Difference {
 			"Its last digits in a text or in JSON can differ from PostgreSQL's, and the float 0.1 is written as 0.10000000149011612. "
 					+ "Round it first, as in round(x::numeric, 2)"),
 
-	JSON_NUMBER(
-			"A JSON document that is only a number is held as a double if its column is stored with the type JSON or JSONB. Its last digits can then change, also in comparisons. Objects and arrays are not affected. "
-					+ "If you store such numbers there, run ALTER COLUMN … TYPE jsonb. Read those that it has with getString before that change, and write them again after it"),
-
 	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),
 
 	LOCK_WAIT("The statement waits for the one write lock of the database, and then skips no rows. "

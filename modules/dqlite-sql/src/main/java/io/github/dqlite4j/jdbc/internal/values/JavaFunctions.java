@@ -21,6 +21,7 @@ public final class JavaFunctions {
 	private static List<JavaFunction> table() {
 		List<JavaFunction> table = new ArrayList<>();
 		table.add(new JavaFunction("dqlite_order_key", 1, (x) -> UnicodeCollation.key(x.text(0))));
+		table.add(new JavaFunction("dqlite_jsonb", 2, 1, (x) -> JsonbText.of(x.value(0), x.textOrNull(1))));
 		return List.copyOf(table);
 	}
 

@@ -228,6 +228,7 @@ final class ColumnActions {
 	 */
 	static void setType(TableAlteration alteration, String name, TableAction.SetType change) throws SQLException {
 		ColumnDraft column = alteration.columnToConvert(name);
+		JsonKeyCollations.remove(alteration, column);
 		String value = column.defaultValue();
 		if (value != null && SqlType.declared(column.type()).kind() == SqlType.Kind.BOOLEAN
 				&& TypeConversion.isText(change.type().text())) {
@@ -329,6 +330,7 @@ final class ColumnActions {
 			}
 			Identities.drop(alteration, column);
 			column.takeType(translated);
+			JsonKeyCollations.add(alteration, column);
 			if (id != null && alteration.draft().isWholeKey(column) && alteration.draft().hasRowid()) {
 				column.declare(id);
 			}
@@ -342,6 +344,7 @@ final class ColumnActions {
 	 */
 	static void redefine(TableAlteration alteration, String name, TableAction.Redefine change) throws SQLException {
 		ColumnDraft column = alteration.columnToConvert(name);
+		JsonKeyCollations.remove(alteration, column);
 		dropTimeTriggers(alteration, name, false);
 		TableDraft draft = alteration.draft();
 		TableDefinition.Column definition = change.definition();

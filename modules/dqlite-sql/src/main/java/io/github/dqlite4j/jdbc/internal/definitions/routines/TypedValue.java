@@ -57,7 +57,7 @@ record TypedValue(String type, @Nullable String text) {
 			case DECIMAL -> "numeric";
 			case DOUBLE -> "float8";
 			case TEXT -> declared.matches("(?i)citext|inet|cidr|macaddr") ? declared.toLowerCase(Locale.ROOT) : "text";
-			case JSON -> "jsonb";
+			case JSON -> type.isJsonb() ? "jsonb" : "json";
 			case BINARY -> "bytea";
 			case INSTANT, MOMENT -> "timestamptz";
 			case UNKNOWN, NULL, ARRAY -> declared;

@@ -4,6 +4,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
@@ -15,13 +17,12 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
-import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonParts;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Joins, searches and takes apart arrays.
@@ -59,7 +60,8 @@ public final class ArrayOperations {
 		Value first = arguments.get(0);
 		Value second = arguments.get(1);
 		return switch (name) {
-			case "PG_SUBSCRIPT" -> first.is(Kind.JSON) ? JsonOperators.atPath(arguments, false) : at(first, second);
+			case "PG_SUBSCRIPT" -> first.is(Kind.JSON) ? JsonParts.atPath(this.context, arguments, "jsonb_extract_path")
+					: at(first, second);
 			case "JSONB_CONTAINS" -> ArrayValues.occurIn(arguments) ? shares(first, second, true) : null;
 			case "ARRAYOVERLAP" -> shares(first, second, false);
 			case "ARRAY_CAT" -> concatenated(first, second);

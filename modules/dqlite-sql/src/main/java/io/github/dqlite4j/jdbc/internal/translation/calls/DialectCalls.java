@@ -15,6 +15,8 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts;
@@ -40,7 +42,9 @@ import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonParts;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonPaths;
+import io.github.dqlite4j.jdbc.internal.translation.json.LiteralPath;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
@@ -52,12 +56,12 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.NumberPattern;
+import io.github.dqlite4j.jdbc.internal.translation.text.JsonbTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.CalendarTimes;
 import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates one call of a function that SQLite lacks: an entry of the
@@ -108,10 +112,12 @@ public final class DialectCalls {
 		add("JSONB_EXISTS_ANY JSONB_EXISTS_ALL", (call) -> JsonOperators.existsAmong(call.context,
 				call.arguments.get(0), call.arguments.get(1), call.name().endsWith("all")));
 		add("JSON_EXTRACT_PATH JSONB_EXTRACT_PATH JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH_TEXT",
-				(call) -> JsonOperators.atPath(call.arguments, call.name().endsWith("text")));
+				(call) -> JsonParts.atPath(call.context, call.arguments, call.name()));
 		add("JSON_OBJECT_AGG JSONB_OBJECT_AGG", DialectCalls::jsonObject);
 		add("ARRAY_AGG", DialectCalls::array);
 		add("JSONB_SET", DialectCalls::jsonSet);
+		add("JSONB_DELETE_PATH", (call) -> new LiteralPath(call.context, String.valueOf(call.arguments.get(1).text()))
+			.delete(call.arguments.get(0)));
 		add("JSONB_PATH_EXISTS JSONB_PATH_QUERY_FIRST JSONB_PATH_QUERY_ARRAY",
 				(call) -> JsonPaths.call(call.context, call.name(), call.arguments.get(0), call.arguments.get(1)));
 		add("JSONB_STRIP_NULLS", (call) -> call
@@ -249,7 +255,8 @@ public final class DialectCalls {
 	}
 
 	private Value result(String sql) {
-		return Value.of(sql, this.type, Form.STORED);
+		return Value.of(sql, (this.type.kind() == Kind.JSON) ? JsonOperators.typeOfCall(name()) : this.type,
+				Form.STORED);
 	}
 
 	private static Value text(String sql) {
@@ -424,8 +431,9 @@ public final class DialectCalls {
 	}
 
 	/**
-	 * The engine would keep both values of a repeated key, and read the first. Patching
-	 * leaves one of each key, so a comparison tells whether there is any.
+	 * The engine would keep both values of a repeated key, and read the first. The form
+	 * of a {@code jsonb} has the last. Otherwise that key is refused: patching leaves one
+	 * of each key, so a comparison tells whether there is any.
 	 */
 	private Value jsonObject() throws SQLException {
 		boolean time = this.arguments.get(0).kind().isTemporal() && this.context.backend().convertsTimes();
@@ -439,6 +447,9 @@ public final class DialectCalls {
 		}
 		String keys = renamed("json_group_object", List.of(key, "0"));
 		String object = renamed("json_group_object", List.of(key, jsonValue(this.arguments.get(1))));
+		if (JsonOperators.typeOfCall(name()).isJsonb() && this.context.target().hasForms()) {
+			return result(JsonbTexts.of("nullif(" + object + ", '{}')", name()));
+		}
 		return result("iif(json_patch('{}', " + keys + ") = " + keys + ", nullif(" + object + ", '{}'), " + this.context
 			.backend()
 			.failure(SqlState.DUPLICATE_JSON_OBJECT_KEY_VALUE,
@@ -464,7 +475,9 @@ public final class DialectCalls {
 	}
 
 	private String jsonValue(Value value) throws SQLException {
-		return JsonOperators.jsonValue(this.context, value, name());
+		// inside a json, nothing will put the keys of a jsonb in order
+		return JsonOperators.jsonValue(this.context,
+				JsonOperators.typeOfCall(name()).isJsonb() ? value : JsonbTexts.printed(this.context, value), name());
 	}
 
 	/**
@@ -485,7 +498,8 @@ public final class DialectCalls {
 		return steps.is(Kind.ARRAY)
 				? JsonPaths.set(this.context, this.arguments.get(0).withSql(sql(0)),
 						JsonOperators.keys(this.context, steps), this.arguments.get(2).withSql(sql(2)), creates)
-				: JsonOperators.set(sql(0), Quoting.literal(path), sql(2), (creates != null) ? creates.sql() : null);
+				: new LiteralPath(this.context, path).set(this.arguments.get(0).withSql(sql(0)), sql(2),
+						(creates != null) ? creates.sql() : null);
 	}
 
 	private Value decode() throws SQLException {
@@ -546,9 +560,10 @@ public final class DialectCalls {
 		if (!this.context.backend().hasTextFunctions()) {
 			throw Unsupported.of(name() + " in a definition or on this engine", "Calculate it in the application");
 		}
-		if (this.context.analysis().of(this.call).has(Facts.Trait.JSON_TEXT)) {
-			throw Unsupported.of(name() + " of the text of JSON, which PostgreSQL spells differently,",
-					"Take the digest of its values, as in md5(document ->> 'a')");
+		if (this.context.analysis().of(this.call).has(Facts.Trait.JSON_TEXT)
+				&& this.context.findings().has(Feature.OTHER_JSON_TEXT)) {
+			throw Unsupported.of(name() + " of a text of JSON that PostgreSQL spells differently",
+					"Take the digest of its values, as in md5(document ->> 'a'), or of a jsonb on the latest engine");
 		}
 		return result("dqlite_" + name() + "(" + data + ")");
 	}

@@ -13,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonParts;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
@@ -91,8 +92,8 @@ public record Operators(Context context) {
 		}
 		String sql = plain.with(left.sql(), right.sql());
 		return switch (operator) {
-			case "->>" -> Texts.jsonPart(this.context, left, right, sql);
-			case "->" -> JsonOperators.part(this.context, right, sql);
+			case "->>" -> JsonParts.text(this.context, binary, left, right);
+			case "->" -> JsonParts.part(this.context, binary, left, right);
 			case "AND", "OR" -> Value.of(sql, Kind.BOOLEAN);
 			default -> (left.isInt() && right.isInt()) ? Value.ofInt(sql) : Value.of(sql, Kind.INTEGER);
 		};

@@ -75,7 +75,8 @@ public final class Casts {
 			case BOOLEAN ->
 				Value.of((value.is(Kind.INTEGER) || value.isWidenedInteger()) ? "((" + value.sql() + ") <> 0)"
 						: plain.of(truth(context, textOf(context, value), type)), Kind.BOOLEAN);
-			case UUID, JSON -> Value.of("("
+			case JSON -> JsonCoercions.cast(context, textOf(context, value), type);
+			case UUID -> Value.of("("
 					+ Coercions.stored(context, textOf(context, value), new SqlType(type.kind(), -1, -1, true), CAST)
 					+ ")", type.kind());
 			case BYTEA -> Value.of("CAST(" + Coercions.stored(context, value, type, CAST) + " AS BLOB)", Kind.BYTEA);
@@ -236,7 +237,6 @@ public final class Casts {
 					: Value.of(plain.of(value.sql()), SqlType.decimal(DecimalSql.scale(value)), Form.STORED);
 			return DecimalSql.fit(context, number, type, "text", CAST);
 		}
-		Coercions.warnOfJsonNumber(context, value);
 		return DecimalSql.fit(context, textOf(context, value), type, "text", CAST);
 	}
 

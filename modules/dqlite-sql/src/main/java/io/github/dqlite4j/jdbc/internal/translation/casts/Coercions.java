@@ -6,9 +6,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.analysis.DoubleText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -33,8 +34,6 @@ import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a value that is no array to the form in which a type stores it.
@@ -109,13 +108,7 @@ public final class Coercions {
 			case DATE, TIME, TIMESTAMP, INSTANT -> time(context, value, type, name, false);
 			case BOOLEAN, UUID -> (value.kind() == type.kind() && !value.type().copied()) ? value.sql()
 					: converted(context, DecimalSql.number(context, value), type, -1, name);
-			case JSON -> {
-				if (type.keepsText() && !name.equals(CAST)) {
-					warnOfJsonNumber(context, value);
-				}
-				yield checked(context, value.sql(), "json",
-						(type.keepsText() || type.copied()) ? -1 : jsonNumberCheck(context, value, name), refusing);
-			}
+			case JSON -> JsonCoercions.stored(context, value, type, name);
 			case DOUBLE -> checked(context, value.sql(), "double", -1, refusing);
 			default -> DecimalSql.loose(context, value);
 		};
@@ -127,31 +120,6 @@ public final class Coercions {
 	 */
 	static boolean isJsonText(Context context, Value value) {
 		return value.is(Kind.JSON) && (value.column() == null || value.type().keepsText()) && context.checksOnNode();
-	}
-
-	/**
-	 * Warn if a value is a column that holds a bare JSON number as a double. Its digits
-	 * are left as they are: a copy with better ones would no longer equal the column.
-	 */
-	static void warnOfJsonNumber(Context context, Value value) {
-		if (value.is(Kind.JSON) && value.column() != null && !value.type().keepsText() && context.isQueryOrWrite()) {
-			Difference.JSON_NUMBER.appliesTo(value.column().fullName());
-		}
-	}
-
-	/**
-	 * Choose the check of a document that is a bare number, which the column holds as a
-	 * double. SQLite's text of a double must become that double again, and can't be told
-	 * from a number that was written with the same digits.
-	 */
-	private static int jsonNumberCheck(Context context, Value json, String name) {
-		if (json.origin().doubleText() != DoubleText.POSSIBLE) {
-			return Conversions.EXACT;
-		}
-		if (context.isQueryOrWrite() && !json.is(Kind.UNKNOWN)) {
-			Difference.JSON_NUMBER.appliesTo(name);
-		}
-		return Conversions.DOUBLE_TEXT;
 	}
 
 	/**

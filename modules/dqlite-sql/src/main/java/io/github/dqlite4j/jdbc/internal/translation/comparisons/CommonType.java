@@ -77,6 +77,9 @@ public final class CommonType {
 		SqlType type = typed.stream().anyMatch(Value::isBigint) ? SqlType.BIGINT
 				: (widest.isInt() && typed.stream().allMatch(Value::isInt)) ? SqlType.INTEGER
 						: SqlType.of(widest.kind());
+		type = (widest.is(Kind.JSON)
+				&& typed.stream().anyMatch((value) -> value.is(Kind.JSON) && !value.type().isJsonb()))
+						? SqlType.PLAIN_JSON : type;
 		Value common = alike ? Value.of("", type.copiedIf(CopiedValues.occurIn(values)), widest.form()) : mixed(typed);
 		common = common.sortedBy(EnumOrder.forChoice(values)).softIf(soft);
 		List<Value> unified = new ArrayList<>();

@@ -87,7 +87,8 @@ public final class Comparisons {
 		if (!orders && operands.size() == 2 && PaddedTexts.areJoined(context, operands.get(0), operands.get(1))) {
 			return PaddedTexts.joined(context, operands.get(0), operands.get(1));
 		}
-		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && !value.is(Form.JSON_PART));
+		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && !value.is(Form.JSON_PART))
+				|| operands.stream().allMatch((value) -> value.is(Kind.TEXT));
 
 		Value typed = operands.stream()
 			.filter((value) -> StoredValues.hasSpellings(value.kind()))

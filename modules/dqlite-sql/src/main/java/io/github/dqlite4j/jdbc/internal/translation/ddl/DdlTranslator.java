@@ -24,7 +24,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
-import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonKeys;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
@@ -160,10 +160,10 @@ public final class DdlTranslator {
 			for (Table.Column column : table.columns()) {
 				if (key.stream().anyMatch(column.name()::equalsIgnoreCase)) {
 					ArrayValues.requireOneSpelling(Value.of(column));
-					this.stored.note(JsonOperators.inKey(column, definition.place()), definition.place());
 				}
 			}
 		}
+		definition.keys().forEach((key) -> this.stored.note(JsonKeys.put(text, key, table), definition.place()));
 		List<Place> ofTypes = checksOfTypes(definition);
 		for (Expression check : definition.checks()) {
 			if (!ofTypes.contains(check.place())) {

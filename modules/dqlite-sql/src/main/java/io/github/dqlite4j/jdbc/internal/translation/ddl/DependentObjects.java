@@ -25,7 +25,7 @@ import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Use;
 import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
-import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonKeys;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.NamedLocks;
@@ -133,7 +133,7 @@ record DependentObjects(Catalog catalog, StoredSql stored) {
 			}
 			else if (index.unique()) {
 				ArrayValues.requireOneSpelling(Value.of(column));
-				this.stored.note(JsonOperators.inKey(column, term.expression().place()), term.expression().place());
+				this.stored.note(JsonKeys.put(text, term, table), term.expression().place());
 			}
 		}
 		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {

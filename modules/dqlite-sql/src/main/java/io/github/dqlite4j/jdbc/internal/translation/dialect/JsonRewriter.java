@@ -18,7 +18,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 final class JsonRewriter {
 
 	private static final Map<String, String> CALLS = Map.of("?", "jsonb_exists", "?|", "jsonb_exists_any", "?&",
-			"jsonb_exists_all", "&&", "arrayoverlap");
+			"jsonb_exists_all", "&&", "arrayoverlap", "#-", "jsonb_delete_path");
 
 	private JsonRewriter() {
 	}
@@ -35,7 +35,7 @@ final class JsonRewriter {
 		if (function != null) {
 			return "(" + function + "(" + left + ", " + right + "))";
 		}
-		if (operator.equals("#-") || !JsonSql.isPlainPath(right)) {
+		if (!JsonSql.isPlainPath(right)) {
 			return withPath(operator, left, right);
 		}
 		String[] steps = right.replaceAll("['{}\\s]", "").split(",");
@@ -43,22 +43,16 @@ final class JsonRewriter {
 		for (int i = 0; i < steps.length; i++) {
 			String part = sql + ((i == steps.length - 1 && operator.equals("#>>")) ? " ->> " : " -> ");
 			String byKey = part + "'" + steps[i] + "'";
-			// a number is a position in an array, and a key in an object
-			sql = Character.isDigit(steps[i].charAt(0)) ? "coalesce(" + part + steps[i] + ", " + byKey + ")" : byKey;
+			// a number is a position in an array, and a key in an object. Its
+			// parentheses tell JsonParts that a scalar has no positions here
+			sql = Character.isDigit(steps[i].charAt(0)) ? "coalesce(" + part + "(" + steps[i] + "), " + byKey + ")"
+					: byKey;
 			Limits.requireProportion(sql.length(), operation.place().sql());
 		}
 		return "(" + sql + ")";
 	}
 
 	private static String withPath(String operator, String document, String path) throws SQLException {
-		if (operator.equals("#-")) {
-			if (!JsonSql.isPlainPath(path) || path.matches("(?s).*[{,]\\s*+\\d.*")) {
-				throw Unsupported.of("The operator #- with a path that is no literal of plain keys",
-						"Write json_remove(document, '$.key[0]')");
-			}
-			return "pg_cast(json_remove(" + document + ", '$." + path.replaceAll("['{}\\s]", "").replace(',', '.')
-					+ "'), 'jsonb')";
-		}
 		String call = "(jsonb_extract_path" + (operator.equals("#>>") ? "_text(" : "(") + document;
 		if (path.equals("'{}'")) {
 			return call + "))";

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
@@ -33,7 +35,6 @@ import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparison;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The conditions by which an index finds the rows for the comparisons of one conjunction.
@@ -210,7 +211,7 @@ final class KeyConditions {
 	}
 
 	private @Nullable String jsonPart(IndexKey key, String operator, Value value) {
-		if (!value.is(Kind.TEXT) || value.is(Form.JSON_PART) || value.origin().has(Trait.COLLATE)) {
+		if (!value.is(Kind.TEXT) || value.origin().has(Trait.COLLATE)) {
 			return null;
 		}
 		String text = "(" + value.sql() + ")";

@@ -81,7 +81,8 @@ public final class KeySets {
 	 * Return what {@code ->>} may give for a part with a text.
 	 */
 	static List<String> inJson(String text) {
-		return List.of(text, "CAST(" + text + " AS NUMERIC)", text + " = 'true'");
+		return List.of(text, "CAST(" + text + " AS NUMERIC)", text + " = 'true'",
+				"iif(json_valid(%1$s), json(%1$s), NULL)".formatted(text));
 	}
 
 	private boolean hasIndex() {

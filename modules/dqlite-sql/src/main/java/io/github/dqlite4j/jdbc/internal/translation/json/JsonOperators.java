@@ -7,32 +7,36 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
+import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
-import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
+import io.github.dqlite4j.jdbc.internal.translation.model.Origin.Addition;
 import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
 import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.text.JsonbTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.internal.values.JsonbCollation;
 
 /**
  * The operators of {@code jsonb}.
@@ -47,11 +51,11 @@ public final class JsonOperators {
 	}
 
 	/**
-	 * Translate {@code ->}. With a path of SQLite, the result follows its rules.
+	 * Return whether a function of PostgreSQL gives {@code json} or {@code jsonb}.
+	 * @param function its name in lower case
 	 */
-	public static Value part(Context context, Value key, String sql) {
-		boolean typed = context.isQueryOrWrite() && !String.valueOf(key.text()).startsWith("$");
-		return Value.of(sql, typed ? Kind.JSON : Kind.UNKNOWN);
+	public static SqlType typeOfCall(String function) {
+		return (function.contains("json") && !function.contains("jsonb")) ? SqlType.PLAIN_JSON : SqlType.of(Kind.JSON);
 	}
 
 	/**
@@ -61,6 +65,9 @@ public final class JsonOperators {
 	public static @Nullable List<String> forms(Context context, List<Value> operands) throws SQLException {
 		if (!areDocuments(operands)) {
 			return null;
+		}
+		if (context.target().hasForms()) {
+			return inForm(context, operands);
 		}
 		if (!context.isQueryOrWrite()) {
 			return context.failsClosed() ? withoutBlanks(context, operands) : null;
@@ -81,22 +88,40 @@ public final class JsonOperators {
 	}
 
 	/**
-	 * Return a document in the one spelling of its value, and any other value as it is.
+	 * With the stored form, {@code doc = ?} becomes {@code doc COLLATE dqlite_jsonb = ?},
+	 * and the driver gives the parameter that form.
+	 */
+	private static List<String> inForm(Context context, List<Value> operands) throws SQLException {
+		StoredValues conversion = new StoredValues(SqlType.of(Kind.JSON).withForm(StoredForm.JSONB), "the comparison",
+				!CopiedValues.occurIn(operands));
+		List<String> forms = new ArrayList<>();
+		for (Value value : operands) {
+			String sql = (value.known() != null) ? context.derive(value, conversion) : inForm(value);
+			forms.add(forms.isEmpty() ? collated(context, sql) : sql);
+		}
+		return forms;
+	}
+
+	private static String inForm(Value document) {
+		return (document.type().form() == StoredForm.JSONB) ? document.sql() : JsonbTexts.of(document.sql(), null);
+	}
+
+	private static String collated(Context context, String sql) {
+		return context.origins().add(Addition.JSONB_COLLATION, sql + " " + JsonbCollation.CLAUSE);
+	}
+
+	/**
+	 * Return a document so that the engine finds those of equal value, and any other
+	 * value as it is.
 	 */
 	public static Value byValue(Context context, Value value) throws SQLException {
+		if (value.is(Kind.JSON) && context.target().hasForms()) {
+			return value.derived(collated(context, inForm(value)));
+		}
 		return (value.is(Kind.JSON) && context.isQueryOrWrite())
 				? value.derived(CopiedValues.ifValid(value,
 						JsonSql.canonical(RepeatedOperands.inSubquery(value), context.backend().hasExactDecimals())))
 				: BareNumbers.areTexts(context, value) ? value.derived(BareNumbers.exact(context, value)) : value;
-	}
-
-	/**
-	 * Return the doubt of a unique key with a column, or {@code null} if that is no JSON.
-	 */
-	public static @Nullable Doubt inKey(Table.Column column, Place place) {
-		return (column.type().kind() != Kind.JSON) ? null
-				: new Doubt("A key compares the text of the JSON in " + column.fullName() + ", and not its value",
-						place, "create a unique index on the parts that matter, as in ((document ->> 'id'))");
 	}
 
 	/**
@@ -169,25 +194,6 @@ public final class JsonOperators {
 	}
 
 	/**
-	 * Return the part at a path. A step is a position in an array, and a key in an
-	 * object.
-	 * @param arguments the document and the steps
-	 */
-	public static Value atPath(List<Value> arguments, boolean asText) throws SQLException {
-		String sql = "(" + arguments.get(0).sql() + ")";
-		for (Value step : arguments.subList(1, arguments.size())) {
-			String key = step.text();
-			sql = (key != null && key.matches("\\p{L}[-\\p{L}\\w ]*+")) ? "(" + sql + " -> " + step.sql() + ")"
-					: JsonSql.test(operand(arguments.get(0).withSql(sql)), "(" + operand(step) + ") || ''", "(SELECT "
-							+ JsonSql.member("member")
-							+ " FROM json_each(dqlite_left) AS member WHERE key || '' = dqlite_right OR typeof(key) = 'integer' AND (key - json_array_length(dqlite_left)) || '' = dqlite_right)");
-		}
-		return asText ? Value
-			.of("CASE json_type(%1$s) WHEN 'text' THEN %1$s ->> '$' WHEN 'null' THEN NULL ELSE %1$s || '' END"
-				.formatted(sql), Kind.TEXT) : Value.of(sql, Kind.JSON);
-	}
-
-	/**
 	 * Return whether the keys and values of an object need {@link #withLastKeys}. A
 	 * random key can't be calculated twice.
 	 */
@@ -225,10 +231,11 @@ public final class JsonOperators {
 	}
 
 	/**
-	 * Return {@code =} or {@code <>} of documents, or {@code null} for any other test.
+	 * Return {@code =} or {@code <>} of documents for a node that can't give them their
+	 * form, or {@code null} for any other test.
 	 */
 	public static @Nullable String compare(Context context, Value left, String operator, Value right) {
-		if (!context.isQueryOrWrite() || context.target().isInTable()) {
+		if (!context.isQueryOrWrite() || context.target().isInTable() || context.target().hasForms()) {
 			return null;
 		}
 		if (!operator.equals("=") && !operator.equals("<>") || !areDocuments(List.of(left, right))
@@ -261,7 +268,9 @@ public final class JsonOperators {
 			// json() is slow, and only needed to respell or refuse what is no standard
 			// text
 			return Value.of("coalesce(dqlite_json_contains(%1$s, %2$s), dqlite_json_contains(json(%1$s), json(%2$s)))"
-				.formatted(operand(whole), operand(part)), Kind.BOOLEAN);
+				.formatted(operand(JsonbTexts.withDigits(context, whole)),
+						operand(JsonbTexts.withDigits(context, part))),
+					Kind.BOOLEAN);
 		}
 		String failure = context.backend()
 			.failure(SqlState.STATEMENT_TOO_COMPLEX, "The operator @> looks for at most " + JsonSql.DEEPEST
@@ -310,36 +319,6 @@ public final class JsonOperators {
 	}
 
 	/**
-	 * Translate {@code jsonb_set}. The engine would also create the objects on the way,
-	 * and would not append behind the end of an array.
-	 * @param creates the condition for adding what is missing, or {@code null} for always
-	 */
-	public static Value set(String document, String literal, String value, @Nullable String creates)
-			throws SQLException {
-		List<String> steps = List.of(literal.replaceAll("['{}\\s]", "").split(","));
-		// each position repeats the path before it
-		if (!JsonSql.isPlainPath(literal) || steps.stream().filter((step) -> step.matches("\\d++")).count() > 3) {
-			throw Unsupported.of("jsonb_set with the path " + literal,
-					"Use json_set(document, '$.key[0]', json(value))");
-		}
-		String path = "'$'";
-		String fits = "";
-		for (String step : steps) {
-			boolean position = step.matches("\\d++");
-			fits = "json_type(" + document + ", " + path + (position ? ") IN ('object', 'array')" : ") = 'object'");
-			path = position
-					? "%2$s || iif(json_type(%1$s, %2$s) = 'array', '[' || min(%3$s, json_array_length(%1$s, %2$s)) || ']', '.%3$s') || ''"
-						.formatted(document, path, step)
-					: path.substring(0, path.length() - 1) + "." + step + "'";
-		}
-		String allowed = (creates != null)
-				? " AND ((" + creates + ") OR json_type(" + document + ", " + path + ") NOTNULL)" : "";
-		return Value
-			.of("CASE WHEN (%2$s) IS NULL THEN NULL WHEN %3$s THEN json_set(%1$s, %4$s, json(%2$s)) ELSE %1$s END"
-				.formatted(document, value, fits + allowed, path), Kind.JSON);
-	}
-
-	/**
 	 * Return a value as an argument of SQLite's functions that build JSON.
 	 * @param user what a refusal calls the expression around it
 	 */
@@ -362,7 +341,8 @@ public final class JsonOperators {
 		if (value.is(Kind.DOUBLE) && !context.isDefinition()) {
 			return "json(" + Texts.text(context, value) + ")";
 		}
-		String sql = value.is(Kind.DOUBLE) ? value.sql() : Texts.text(context, value);
+		String sql = (value.is(Kind.DOUBLE) || value.is(Kind.JSON)) ? JsonbTexts.withDigits(context, value).sql()
+				: Texts.text(context, value);
 		return (value.is(Kind.BOOLEAN) || value.is(Kind.DECIMAL) || value.is(Kind.JSON)) ? "json(" + sql + ")" : sql;
 	}
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 
 /**
@@ -79,7 +80,13 @@ public final class NestedDocuments {
 	 * Return the value of an expression as the call around it needs it.
 	 */
 	public Value apply(Expression expression, Value value) {
-		if (!this.nested.contains(expression) || !BareNumbers.areTexts(this.context, value)) {
+		if (!this.nested.contains(expression) || !value.is(Kind.JSON)) {
+			return value;
+		}
+		if (this.context.isQueryOrWrite()) {
+			return value.derived(CopiedValues.ifValid(value, "json(" + value.sql() + ")"));
+		}
+		if (!BareNumbers.areTexts(this.context, value)) {
 			return value;
 		}
 		return value

@@ -89,6 +89,9 @@ public final class Findings {
 		/** A collation that {@code TextOrder} has added. */
 		TEXT_COLLATION,
 
+		/** The text of a document that may have other blanks than in PostgreSQL. */
+		OTHER_JSON_TEXT,
+
 		/** A sort key whose NULL the engine would put at the other end. */
 		NULL_ORDER,
 

@@ -131,6 +131,9 @@ public record Origin(@Nullable Expression node, Set<Trait> traits, List<Addition
 		/** {@code COLLATE dqlite_decimal}. */
 		DECIMAL_COLLATION,
 
+		/** {@code COLLATE dqlite_jsonb}. */
+		JSONB_COLLATION,
+
 		/** {@code COLLATE RTRIM}. */
 		PADDED_COLLATION,
 

@@ -101,8 +101,7 @@ public final class RepeatedOperands {
 		}
 		String query = "(SELECT " + sql + " FROM (SELECT " + String.join(", ", columns) + "))";
 		// even an aggregate in a subquery may belong to the outer query
-		return (columns.isEmpty() || PrintedSql.hasAggregate(query)) ? value
-				: value.withSql(value.is(Kind.JSON) ? "json(" + query + ")" : query);
+		return (columns.isEmpty() || PrintedSql.hasAggregate(query)) ? value : value.withSql(query);
 	}
 
 	/**

@@ -165,7 +165,8 @@ public final class Expressions {
 		// the engine passes a collation on from any operand, however deep
 		boolean inherits = (expression instanceof Expression.Call || expression instanceof Expression.Case
 				|| expression instanceof Expression.Cast) && (value.is(Kind.TEXT) || value.is(Kind.UNKNOWN))
-				&& (origin.has(Addition.DECIMAL_COLLATION) || origin.has(Addition.PADDED_COLLATION));
+				&& (origin.has(Addition.DECIMAL_COLLATION) || origin.has(Addition.JSONB_COLLATION)
+						|| origin.has(Addition.PADDED_COLLATION));
 		Value own = inherits ? value.withSql("(" + value.sql() + " COLLATE BINARY)") : value;
 		this.operands.add(own);
 		return this.documents.apply(expression,

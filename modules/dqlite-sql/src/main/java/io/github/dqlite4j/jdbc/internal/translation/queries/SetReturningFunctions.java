@@ -24,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonParts;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.RepeatedOperands;
@@ -229,9 +230,7 @@ final class SetReturningFunctions {
 		if (this.function.endsWith("keys")) {
 			return List.of(key);
 		}
-		Value value = this.function.endsWith("text") ? Value.of(
-				"iif(%1$s.type IN ('text', 'null'), %1$s.atom, (%2$s) || '')".formatted(row, JsonSql.member(row)),
-				Kind.TEXT) : Value.of(JsonSql.member(row), Kind.JSON);
+		Value value = JsonParts.member(this.context, row, this.function);
 		return this.function.contains("each") ? List.of(key, value) : List.of(value);
 	}
 

@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
@@ -16,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.analysis.SetReturningCalls;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -40,7 +43,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the tables of WITH and FROM.
@@ -150,6 +152,9 @@ public final class Sources {
 			}
 			else if (value.is(Kind.DECIMAL)) {
 				value = Value.of("", value.type(), Form.STORED).softIf(value.soft());
+			}
+			else if (value.type().isJsonb()) {
+				value = Value.of("", value.type().withForm(StoredForm.NONE), Form.STORED);
 			}
 			columns.add(new Relation.Output(column.name(), value, column.copies(), column.label()));
 		}

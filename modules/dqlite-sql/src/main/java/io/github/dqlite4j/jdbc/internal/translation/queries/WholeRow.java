@@ -11,9 +11,12 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.analysis.FromItem;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -29,7 +32,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the name of a table where it stands for its row. For {@code u(id, n)}: <pre>
@@ -177,7 +179,7 @@ public final class WholeRow {
 		}
 		String object = object(call.name().contains("JSONB"));
 		return Value.of(this.table.nullable() ? "iif(" + presence() + " ISNULL, NULL, " + object + ")" : object,
-				Kind.JSON);
+				call.name().contains("JSONB") ? SqlType.of(Kind.JSON) : SqlType.PLAIN_JSON, Value.Form.STORED);
 	}
 
 	private void check() throws SQLException {

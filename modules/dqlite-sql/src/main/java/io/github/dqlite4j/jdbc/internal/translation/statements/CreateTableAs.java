@@ -182,7 +182,7 @@ public record CreateTableAs(String schema, String name, List<Map.Entry<String, S
 			case BOOLEAN, DATE, TIME, TIMESTAMP, UUID, BYTEA -> value.kind().name();
 			case MOMENT -> "TIMESTAMP";
 			case INSTANT -> "TIMESTAMPTZ";
-			case JSON -> JsonColumns.JSONB;
+			case JSON -> value.type().isJsonb() ? JsonColumns.JSONB : JsonColumns.JSON;
 			default -> "";
 		};
 	}

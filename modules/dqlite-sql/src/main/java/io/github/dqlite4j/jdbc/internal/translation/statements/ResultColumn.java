@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param time whether it is a date or time
  * @param local whether it is an instant whose text is in the zone of the JVM
  * @param interval whether it is an interval
- * @param json whether it is JSON
+ * @param jsonb whether it is a calculated {@code jsonb}, which has yet to get its text
  * @param name what its table or query calls it
  * @param label what PostgreSQL calls it, if that is not the engine's name
  * @param values what its values are, however they are read
  */
-public record ResultColumn(@Nullable SqlType type, boolean time, boolean local, boolean interval, boolean json,
+public record ResultColumn(@Nullable SqlType type, boolean time, boolean local, boolean interval, boolean jsonb,
 		String name, @Nullable String label, ResultType values) {
 
 	/**

@@ -4,6 +4,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
@@ -39,13 +41,13 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.Sources;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WritableView;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.KeyLookups;
+import io.github.dqlite4j.jdbc.internal.translation.text.JsonbTexts;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.writes.Assignments;
 import io.github.dqlite4j.jdbc.internal.translation.writes.InsertRows;
 import io.github.dqlite4j.jdbc.internal.translation.writes.OwnCascades;
 import io.github.dqlite4j.jdbc.internal.translation.writes.OwnChanges;
 import io.github.dqlite4j.jdbc.internal.translation.writes.UpsertTargets;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates a query or a write.
@@ -177,8 +179,8 @@ public final class StatementTranslator {
 			boolean local = value.is(Kind.INSTANT);
 			Relation.Output output = relation.columns().get(types.size());
 			types.add(new ResultColumn(type, value.kind().isTemporal(), local, value.interval() != null,
-					exact && value.is(Kind.JSON), output.name(), output.label(),
-					resultType(value, output.label(), onePart)));
+					exact && JsonbTexts.lacksForm(value) && value.column() == null && value.known() == null,
+					output.name(), output.label(), resultType(value, output.label(), onePart)));
 		}
 		return types;
 	}

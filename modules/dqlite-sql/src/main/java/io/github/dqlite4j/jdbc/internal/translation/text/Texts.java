@@ -4,9 +4,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.StringJoiner;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
-import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Backend;
@@ -19,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.Words;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Values as text, and parts of JSON.
@@ -87,6 +87,9 @@ public final class Texts {
 		if (value.is(Form.JSON_PART) && !context.hasPostgresRules() && value.inner() != null) {
 			return value.inner().sql();
 		}
+		if (value.is(Kind.JSON)) {
+			return JsonbTexts.text(context, value);
+		}
 		if (value.is(Kind.BYTEA)) {
 			return "iif(" + value.sql() + " IS NULL, NULL, '\\x' || lower(hex(" + value.sql() + ")))";
 		}
@@ -133,21 +136,6 @@ public final class Texts {
 
 	public static String reverse(Context context, String text) {
 		return context.backend().hasTextFunctions() ? "dqlite_reverse(" + text + ")" : TextSql.reverse(text);
-	}
-
-	/**
-	 * Translate {@code ->>}. With a key instead of a path of SQLite, it returns a text in
-	 * PostgreSQL.
-	 */
-	public static Value jsonPart(Context context, Value document, Value key, String plain) {
-		if (key.known() != null && key.known().literal() instanceof String path && path.startsWith("$")) {
-			return Value.of(plain, Kind.UNKNOWN);
-		}
-		String json = document.sql() + " -> " + key.sql();
-		String text = "CASE WHEN typeof(" + plain + ") IN ('integer', 'real') THEN " + json + " ELSE " + plain + " END";
-		return context.hasPostgresRules()
-				? Value.of(text, SqlType.of(Kind.TEXT), Form.JSON_PART).around(Value.of(plain, Kind.UNKNOWN))
-				: Value.of(plain, SqlType.UNKNOWN, Form.JSON_PART).around(Value.of(text, Kind.TEXT));
 	}
 
 	/**
