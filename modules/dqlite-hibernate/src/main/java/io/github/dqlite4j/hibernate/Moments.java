@@ -60,8 +60,9 @@ final class Moments {
 	 * Return a value as a column stores it.
 	 */
 	static Expression stored(Expression value, Expression column) {
-		return (isInstant(column) && isInstant(value))
-				? new Converted(TemporalSql.withoutZone(VALUE), value, column, true) : beside(value, column);
+		Expression converted = beside(value, column);
+		return (isInstant(column) && isInstant(converted))
+				? new Converted(TemporalSql.withoutZone(VALUE), converted, column, true) : converted;
 	}
 
 	/**
@@ -89,7 +90,7 @@ final class Moments {
 		return type instanceof TextTimestampJdbcType || type instanceof TextDateJdbcType;
 	}
 
-	private static boolean isInstant(Expression expression) {
+	static boolean isInstant(Expression expression) {
 		return type(expression) instanceof TextInstantJdbcType;
 	}
 

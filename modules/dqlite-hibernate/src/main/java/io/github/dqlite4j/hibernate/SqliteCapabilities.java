@@ -59,7 +59,7 @@ abstract class SqliteCapabilities extends Dialect {
 
 	@Override
 	public int getDefaultTimestampPrecision() {
-		return 9;
+		return 6;
 	}
 
 	/**

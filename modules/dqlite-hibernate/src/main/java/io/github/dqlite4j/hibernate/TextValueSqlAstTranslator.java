@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.hibernate.function.MomentComparison;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.query.sqm.ComparisonOperator;
 import org.hibernate.sql.ast.Clause;
@@ -28,6 +27,9 @@ import org.hibernate.sql.exec.spi.JdbcOperation;
 import org.hibernate.sql.model.ast.ColumnWriteFragment;
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.hibernate.function.MomentComparison;
+import io.github.dqlite4j.hibernate.function.TemporalSql;
+
 /**
  * Compares values that are stored as text but must not be compared as text: decimals, see
  * {@link DecimalExpressions}, and local times beside instants, see {@link Moments}.
@@ -46,6 +48,9 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 
 	/** Whether the current operands are instants. */
 	private boolean moments;
+
+	/** The position of the next column of an insert from a query. */
+	private int nextInserted;
 
 	TextValueSqlAstTranslator(SessionFactoryImplementor sessionFactory, Statement statement) {
 		super(sessionFactory, statement);
@@ -72,8 +77,12 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 		if (getStatementStack().getCurrent() instanceof InsertSelectStatement insert
 				&& insert.getSourceSelectStatement() instanceof QuerySpec source && source == getCurrentQueryPart()) {
 			List<SqlSelection> selections = source.getSelectClause().getSqlSelections();
-			for (int i = 0; i < Math.min(selections.size(), insert.getTargetColumns().size()); i++) {
+			int count = Math.min(selections.size(), insert.getTargetColumns().size());
+			// one expression may be selected for several columns
+			for (int skipped = 0; skipped < count; skipped++) {
+				int i = (this.nextInserted + skipped) % count;
 				if (selections.get(i).getExpression() == selected) {
+					this.nextInserted = i + 1;
 					return insert.getTargetColumns().get(i);
 				}
 			}
@@ -121,7 +130,11 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 	 */
 	@Override
 	public void visitColumnWriteFragment(ColumnWriteFragment fragment) {
-		if (TextTemporalDialect.UTC_NOW.equals(fragment.getFragment()) && Moments.isLocal(fragment)
+		boolean isNow = TextTemporalDialect.UTC_NOW.equals(fragment.getFragment());
+		if (isNow && Moments.isInstant(fragment)) {
+			appendSql(TemporalSql.withoutZone(TextTemporalDialect.UTC_NOW));
+		}
+		else if (isNow && Moments.isLocal(fragment)
 				&& getSessionFactory().getSessionFactoryOptions().getJdbcTimeZone() == null) {
 			appendSql(TextTemporalDialect.LOCAL_NOW);
 		}

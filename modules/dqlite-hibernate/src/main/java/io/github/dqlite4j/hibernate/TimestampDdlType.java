@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The column type of timestamps. It has a precision, such as {@code timestamp(3)}, only
- * if the mapping asks for less than nanoseconds.
+ * if the mapping asks for less than microseconds.
  */
 final class TimestampDdlType extends DdlTypeImpl {
 

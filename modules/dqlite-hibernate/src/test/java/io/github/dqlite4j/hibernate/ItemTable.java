@@ -30,11 +30,12 @@ enum ItemTable {
 	GENERATED(null),
 
 	/** By Hibernate with a dialect that declared instants as {@code timestamp}. */
-	RELEASED("""
-			create table Item (active boolean, due date, opens time, price decimal(12,2), qty integer,
-			total decimal_text(38,2), created timestamp default current_timestamp, id integer not null,
-			seen timestamp default current_timestamp, ref uuid_text, name varchar(20), doc json_text,
-			primary key (id))""");
+	RELEASED(
+			"""
+					create table Item (active boolean, due date, opens /* no stored form */ time, price decimal(12,2), qty integer,
+					total decimal_text(38,2), created /* no stored form */ timestamp default current_timestamp, id integer not null,
+					seen /* no stored form */ timestamp default current_timestamp, ref uuid_text, name varchar(20), doc json_text,
+					primary key (id))""");
 
 	private final String definition;
 

@@ -98,14 +98,13 @@ class PostgreSqlMappingTests {
 	}
 
 	@Test
-	void keepsAnOldTimestampAndWarns(TestDatabase database) {
+	void storesAnOldTimestampAsItPrints(TestDatabase database) {
 		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
 		SessionFactory factory = start(database, "create", Parcel.class);
 		Parcel parcel = new Parcel();
 		parcel.sent = Timestamp.valueOf("1880-01-01 12:00:00");
-		assertThat(Logged.by("io.github.dqlite4j.differences",
-				() -> factory.inTransaction((session) -> session.persist(parcel))))
-			.anyMatch((line) -> line.contains("before 1900"));
+		factory.inTransaction((session) -> session.persist(parcel));
+		assertThat(database.query("select sent from Parcel")).containsExactly("1880-01-01 12:00:00");
 		assertThat(select(factory, "select sent from Parcel")).containsExactly(parcel.sent);
 	}
 
@@ -153,16 +152,12 @@ class PostgreSqlMappingTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "Europe/Berlin, 1", "Etc/UTC, 0" })
-	void warnsThatALocalTimeIsNotShifted(String zone, int warnings, TestDatabase database) {
+	@CsvSource({ "Europe/Berlin, 2026-03-01T10:00", "Etc/UTC, 2026-03-01T09:00" })
+	void shiftsALocalTimeFromTheZoneOfHibernate(String zone, LocalDateTime read, TestDatabase database) {
 		TimeZone.setDefault(TimeZone.getTimeZone(zone));
 		SessionFactory factory = database.build("create", Map.of("hibernate.jdbc.time_zone", "UTC"), Item.class);
 		database.execute("insert into Item (id, created) values (1, '2026-03-01 09:00')");
-		assertThat(Logged.by("io.github.dqlite4j.differences",
-				() -> assertThat(select(factory, "select created from Item"))
-					.containsExactly(LocalDateTime.parse("2026-03-01T09:00"))))
-			.filteredOn((line) -> line.contains("not shifted"))
-			.hasSize(warnings);
+		assertThat(select(factory, "select created from Item")).containsExactly(read);
 	}
 
 	@Test

@@ -82,7 +82,7 @@ class ReleasedTableTests {
 	@Test
 	void instantsStayInUtcBesideAColumnOfANewerRelease(TestDatabase database) {
 		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
-		database.execute("create table Stay (id integer primary key, arrived timestamp)");
+		database.execute("create table Stay (id integer primary key, arrived /* no stored form */ timestamp)");
 		database.execute("create index by_arrival on Stay (arrived)");
 		SessionFactory factory = build(database, Stay.class);
 		assertThat(database.query("select lower(type) from pragma_table_info('Stay') where name = 'departed'"))

@@ -318,7 +318,8 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 	@Override
 	public void setTimestamp(int parameter, @Nullable Timestamp value, @Nullable Calendar calendar)
 			throws SQLException {
-		set(parameter, (value != null) ? TypedText.of(value, ParameterConverter.convertDate(value, calendar)) : null);
+		Object time = (value != null) ? TypedText.of(value, ParameterConverter.convertDate(value, calendar)) : null;
+		set(parameter, (time instanceof TypedText typed && calendar != null) ? typed.in(calendar.getTimeZone()) : time);
 	}
 
 	@Override
@@ -328,8 +329,11 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 
 	@Override
 	public void setObject(int parameter, @Nullable Object value) throws SQLException {
-		set(parameter, (value != null && DqliteArray.isArray(value)) ? DqliteArray.parameter(value)
-				: PgObjects.typed(value, TypedText.of(value, ParameterConverter.convert(value))));
+		// the dialect for Hibernate has converted its times
+		set(parameter,
+				(value instanceof TypedText) ? value
+						: (value != null && DqliteArray.isArray(value)) ? DqliteArray.parameter(value)
+								: PgObjects.typed(value, TypedText.of(value, ParameterConverter.convert(value))));
 	}
 
 	@Override

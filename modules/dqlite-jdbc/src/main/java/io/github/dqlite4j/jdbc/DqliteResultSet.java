@@ -23,6 +23,7 @@ import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Collections;
@@ -30,9 +31,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.execution.ResultTimes;
+import io.github.dqlite4j.jdbc.internal.schema.CalendarTime;
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
@@ -43,12 +49,11 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.jdbc.type.TemporalReader;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of a query. The type of a value can differ between the rows of a column.
  */
-public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWrapper {
+public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWrapper, ResultTimes {
 
 	private final ResultCursor cursor;
 
@@ -183,6 +188,18 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		return (this.query != null) ? this.query.values(column - 1) : ResultType.UNKNOWN;
 	}
 
+	@Override
+	public TimeRule timeRule(int column) {
+		return (this.query != null) ? this.query.timeRule(column - 1) : TimeRule.NONE;
+	}
+
+	/**
+	 * A calculated text may be that of SQLite's functions, which is in UTC.
+	 */
+	private TimeRule ruleOfTimes(int column) {
+		return (known(column).type().kind() == SqlType.Kind.TEXT) ? TimeRule.NONE : timeRule(column);
+	}
+
 	private @Nullable Instant instant(int column) throws SQLException {
 		RowBatch row = value(column);
 		return TypedValues.instant(type(column), row, column - 1);
@@ -277,8 +294,12 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	public @Nullable Timestamp getTimestamp(int column, @Nullable Calendar calendar) throws SQLException {
 		Instant instant = instant(column);
-		return (instant != null) ? Timestamp.from(instant)
-				: TemporalReader.getTimestamp(value(column), column - 1, calendar);
+		RowBatch row = value(column);
+		return ruleOfTimes(column).choose(
+				() -> (instant != null) ? Timestamp.from(instant)
+						: TemporalReader.getTimestamp(row, column - 1, calendar),
+				() -> (instant != null) ? Timestamp.from(CalendarTime.received(instant))
+						: TypedValues.timestamp(row, column - 1, calendar));
 	}
 
 	@Override
@@ -293,7 +314,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 			return array(column);
 		}
 		Instant instant = instant(column);
-		Object typed = (instant != null) ? Timestamp.from(instant) : TypedValues.decimal(type(column), row, column - 1);
+		Object typed = (instant != null) ? getTimestamp(column) : TypedValues.decimal(type(column), row, column - 1);
 		return (typed != null) ? typed : switch (row.type(column - 1)) {
 			case NULL -> null;
 			case INTEGER -> number(row.getLong(column - 1), column);
@@ -360,6 +381,12 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		if (type == Array.class || type.isArray() && type != byte[].class) {
 			DqliteArray array = array(column);
 			return type.cast((array != null && type.isArray()) ? array.as(type.getComponentType()) : array);
+		}
+		if ((type == Instant.class || type == ZonedDateTime.class)
+				&& known(column).type().kind() != SqlType.Kind.INSTANT) {
+			RowBatch row = value(column);
+			return ruleOfTimes(column).choose(() -> ObjectReader.read(this, row, column, type),
+					() -> TypedValues.ofLocalTime(row, column - 1, type));
 		}
 		Instant instant = TypedValues.isLocal(type) ? instant(column) : null;
 		return (instant != null) ? TypedValues.local(instant, type)

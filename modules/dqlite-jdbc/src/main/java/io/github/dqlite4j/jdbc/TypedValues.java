@@ -4,27 +4,32 @@ import java.math.BigDecimal;
 import java.sql.Date;
 import java.sql.SQLException;
 import java.sql.Time;
+import java.sql.Timestamp;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Calendar;
 import java.util.UUID;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.CalendarTime;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.jdbc.type.TemporalReader;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads values whose type only the translation of their query knows: calculated decimals,
@@ -88,6 +93,29 @@ final class TypedValues {
 		Object value = (type == LocalDate.class) ? local.toLocalDate()
 				: (type == LocalTime.class) ? local.toLocalTime() : local;
 		return isLocal(type) ? type.cast(value) : null;
+	}
+
+	/**
+	 * Read a {@link Timestamp} as PostgreSQL's driver does.
+	 */
+	static @Nullable Timestamp timestamp(RowBatch row, int column, @Nullable Calendar calendar) throws SQLException {
+		return TemporalReader.read(row, column, "a timestamp",
+				(parts) -> (parts.offset() != null) ? Timestamp.from(parts.offsetDateTime().toInstant())
+						: (calendar == null) ? Timestamp.valueOf(parts.dateTime())
+								: Timestamp.from(CalendarTime.instant(parts.dateTime(), calendar.getTimeZone())));
+	}
+
+	/**
+	 * Read a local time of the JVM as an {@link Instant} or a {@code ZonedDateTime}, as
+	 * PostgreSQL's driver for R2DBC does. That for JDBC reads neither.
+	 */
+	static <T> @Nullable T ofLocalTime(RowBatch row, int column, Class<T> type) throws SQLException {
+		return TemporalReader.read(row, column, "an instant", (parts) -> {
+			Instant instant = parts.dateTime()
+				.atZone((parts.offset() != null) ? parts.offset() : ZoneId.systemDefault())
+				.toInstant();
+			return type.cast((type == Instant.class) ? instant : instant.atZone(ZoneOffset.UTC));
+		});
 	}
 
 	/**

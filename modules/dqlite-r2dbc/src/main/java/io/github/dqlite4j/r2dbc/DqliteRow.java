@@ -11,9 +11,9 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.temporal.Temporal;
 
-import io.github.dqlite4j.jdbc.type.TemporalText;
 import io.r2dbc.spi.Blob;
 import io.r2dbc.spi.Clob;
 import io.r2dbc.spi.Result;
@@ -21,6 +21,8 @@ import io.r2dbc.spi.Row;
 import io.r2dbc.spi.RowMetadata;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+
+import io.github.dqlite4j.jdbc.type.TemporalText;
 
 /**
  * The current row of a cursor, while it is mapped. The JDBC driver converts the values.
@@ -94,6 +96,12 @@ final class DqliteRow implements Row, Result.RowSegment {
 		if (type == Clob.class) {
 			String text = this.rows.getString(number);
 			return (text != null) ? Clob.from(Mono.just(text)) : null;
+		}
+		if (type == OffsetDateTime.class) {
+			// JDBC would take a local time for UTC, also where it was stored for this
+			// zone
+			ZonedDateTime time = this.rows.getObject(number, ZonedDateTime.class);
+			return (time != null) ? time.toOffsetDateTime() : null;
 		}
 		try {
 			return this.rows.getObject(number, type);

@@ -58,7 +58,8 @@ enum Difference {
 	BYTES_AS_TEXT,
 
 	/**
-	 * An exact half is rounded up. PostgreSQL rounds it down before the year 2000.
+	 * An exact half of a calculated time is rounded up. PostgreSQL rounds it down before
+	 * the year 2000.
 	 */
 	HALF_BEFORE_2000,
 
@@ -74,27 +75,9 @@ enum Difference {
 	TYPE_BELOW_VIEW,
 
 	/**
-	 * Times keep nanoseconds, unless their column has a precision. Generated ones have
-	 * microseconds.
-	 */
-	NANOSECONDS,
-
-	/**
 	 * A time that is concatenated has its stored form.
 	 */
 	TIMES_AS_TEXT,
-
-	/**
-	 * A {@code Timestamp} that is compared with a date keeps its time of day, which
-	 * PostgreSQL's driver drops.
-	 */
-	TIMESTAMP_BESIDE_DATE,
-
-	/**
-	 * An {@code Instant} or {@code OffsetDateTime} in a column without a zone is kept in
-	 * UTC.
-	 */
-	INSTANT_WITHOUT_ZONE,
 
 	/**
 	 * Not generated: {@code char(n)}, {@code numeric} without a scale, doubles, the

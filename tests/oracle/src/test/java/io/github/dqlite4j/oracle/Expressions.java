@@ -1,6 +1,5 @@
 package io.github.dqlite4j.oracle;
 
-import java.sql.Timestamp;
 import java.util.List;
 import java.util.Locale;
 
@@ -218,15 +217,6 @@ class Expressions {
 		return typed((type == TIME || type == TIMESTAMP || type == INSTANT) ? DECIMAL : type, depth);
 	}
 
-	/**
-	 * See {@link Difference#TIMESTAMP_BESIDE_DATE}.
-	 */
-	private Node besideDate(int depth) {
-		Node time = operand(TIMESTAMP, depth);
-		return (time.value() instanceof Timestamp timestamp) ? Node.parameter(TIMESTAMP, timestamp.toLocalDateTime())
-				: time;
-	}
-
 	private Node member() {
 		return Node.of(TEXT, "(§ " + this.dice.of("->> 'n'", "->> 's'", "->> 'ok'", "-> 'o' ->> 'n'", "->> 1") + ")",
 				column(JSON));
@@ -318,7 +308,7 @@ class Expressions {
 		return switch (this.dice.below(7)) {
 			case 0, 1 -> Node.of(BOOLEAN, template, typed(DECIMAL, depth), operand(INTEGER, depth));
 			case 2 -> Node.of(BOOLEAN, template, typed(INTEGER, depth), operand(DECIMAL, depth));
-			case 3 -> Node.of(BOOLEAN, template, typed(DATE, depth), besideDate(depth));
+			case 3 -> Node.of(BOOLEAN, template, typed(DATE, depth), operand(TIMESTAMP, depth));
 			case 4 -> Node.of(BOOLEAN, template, typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth),
 					operand(DATE, depth));
 			case 5 -> Node.of(BOOLEAN, template, typed(INSTANT, depth), operand(TIMESTAMP, depth));

@@ -91,6 +91,37 @@ public abstract class DqliteJdbcType<V> implements JdbcType {
 	protected abstract <X> X fromJdbc(JavaType<X> javaType, V value, WrapperOptions options);
 
 	/**
+	 * Bind an attribute value.
+	 * @param <X> the attribute's class
+	 * @param statement the statement
+	 * @param index the parameter, from 1
+	 * @param javaType the attribute's type
+	 * @param value the attribute's value, not null
+	 * @param options the session's options
+	 * @throws SQLException if the driver rejects the value
+	 */
+	protected <X> void bind(PreparedStatement statement, int index, JavaType<X> javaType, X value,
+			WrapperOptions options) throws SQLException {
+		set(statement, index, toJdbc(javaType, value, options));
+	}
+
+	/**
+	 * Read an attribute value.
+	 * @param <X> the attribute's class
+	 * @param resultSet the result, on a row
+	 * @param index the column, from 1
+	 * @param javaType the attribute's type
+	 * @param options the session's options
+	 * @return the value, or {@code null} for SQL's NULL
+	 * @throws SQLException if the column cannot be converted to the class
+	 */
+	protected <X> @Nullable X extract(ResultSet resultSet, int index, JavaType<X> javaType, WrapperOptions options)
+			throws SQLException {
+		V value = get(resultSet, index, options);
+		return (value != null) ? fromJdbc(javaType, value, options) : null;
+	}
+
+	/**
 	 * Bind a value.
 	 * @param statement the statement
 	 * @param index the parameter, from 1
@@ -131,7 +162,7 @@ public abstract class DqliteJdbcType<V> implements JdbcType {
 		@Override
 		protected void doBind(PreparedStatement statement, X value, int index, WrapperOptions options)
 				throws SQLException {
-			this.type.set(statement, index, this.type.toJdbc(getJavaType(), value, options));
+			this.type.bind(statement, index, getJavaType(), value, options);
 		}
 
 		@Override
@@ -154,8 +185,7 @@ public abstract class DqliteJdbcType<V> implements JdbcType {
 
 		@Override
 		protected @Nullable X doExtract(ResultSet resultSet, int index, WrapperOptions options) throws SQLException {
-			V value = this.type.get(resultSet, index, options);
-			return (value != null) ? this.type.fromJdbc(getJavaType(), value, options) : null;
+			return this.type.extract(resultSet, index, getJavaType(), options);
 		}
 
 		@Override

@@ -1,6 +1,8 @@
 package io.github.dqlite4j.hibernate.type;
 
 import java.sql.Date;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.LocalDate;
@@ -11,7 +13,6 @@ import java.time.temporal.Temporal;
 import java.util.Map;
 import java.util.TimeZone;
 
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import jakarta.persistence.TemporalType;
 import org.hibernate.type.descriptor.WrapperOptions;
 import org.hibernate.type.descriptor.java.JavaType;
@@ -19,12 +20,17 @@ import org.hibernate.type.descriptor.jdbc.JdbcLiteralFormatter;
 import org.hibernate.type.descriptor.jdbc.internal.JdbcLiteralFormatterTemporal;
 import org.hibernate.type.spi.TypeConfiguration;
 
+import io.github.dqlite4j.jdbc.internal.execution.ResultTimes;
+import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
+
 /**
  * Base class of date and time types. The driver accepts and returns them as
  * {@code java.time} values and stores them as ISO text.
  * <p>
- * Local values are never converted to {@link java.sql.Timestamp}, which would change
- * times that do not exist in the JVM's time zone because of daylight saving time.
+ * On PostgreSQL, Hibernate converts each value to a {@link Timestamp} or {@link Time},
+ * and so shifts even a local one to {@code hibernate.jdbc.time_zone}. An older column
+ * holds local values as they are. Only the driver knows a column's {@link TimeRule}, so a
+ * value is bound in both forms, and read by the rule that its result has.
  *
  * @param <V> the {@code java.time} class that the driver accepts and returns
  */
@@ -60,14 +66,18 @@ abstract class DqliteTemporalJdbcType<V extends Temporal> extends DqliteJdbcType
 	}
 
 	/**
-	 * Other dialects shift even local values to the zone of the setting. Doing so now
-	 * would change the meaning of stored values.
+	 * Return what the times of a result column mean.
 	 */
-	static void warnOfOtherZone(WrapperOptions options) {
+	static TimeRule rule(ResultSet resultSet, int index) throws SQLException {
+		return resultSet.unwrap(ResultTimes.class).timeRule(index);
+	}
+
+	/**
+	 * Like {@link #zone}, as the calendar of PostgreSQL's driver has it.
+	 */
+	static TimeZone calendarZone(WrapperOptions options) {
 		TimeZone zone = options.getJdbcTimeZone();
-		if (zone != null && !zone.hasSameRules(TimeZone.getDefault())) {
-			Difference.UNSHIFTED.appliesTo("hibernate.jdbc.time_zone");
-		}
+		return (zone != null) ? zone : TimeZone.getDefault();
 	}
 
 	/**

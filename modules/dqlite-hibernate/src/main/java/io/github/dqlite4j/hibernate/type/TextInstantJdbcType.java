@@ -1,6 +1,7 @@
 package io.github.dqlite4j.hibernate.type;
 
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -12,6 +13,12 @@ import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.WrapperOptions;
 import org.hibernate.type.descriptor.java.JavaType;
 import org.hibernate.type.spi.TypeConfiguration;
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.CalendarTime;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.type.TemporalText;
 
 /**
  * Instants, stored in UTC as {@code yyyy-MM-dd HH:mm:ss.fffffffffZ}.
@@ -59,12 +66,27 @@ public final class TextInstantJdbcType extends DqliteTemporalJdbcType<OffsetDate
 	}
 
 	/**
-	 * In a column without a zone, only an {@code Instant} is compared as a time of UTC,
-	 * which is how it is read.
+	 * In a column without a zone, the instant counts as its time in UTC, which is how it
+	 * is read. The driver would take an {@code OffsetDateTime} for a local time.
 	 */
 	@Override
 	protected void set(PreparedStatement statement, int index, OffsetDateTime value) throws SQLException {
-		statement.setObject(index, value.toInstant());
+		Instant instant = value.toInstant();
+		if (value.getYear() < 0 || value.getYear() > 9999) {
+			statement.setObject(index, instant);
+			return;
+		}
+		Instant sent = CalendarTime.sent(instant);
+		statement.setObject(index, new TypedText(Kind.INSTANT, TemporalText.of(instant), null,
+				sent.equals(instant) ? null : new TypedText(Kind.INSTANT, TemporalText.of(sent), null)));
+	}
+
+	@Override
+	protected @Nullable OffsetDateTime get(ResultSet resultSet, int index, WrapperOptions options) throws SQLException {
+		OffsetDateTime stored = super.get(resultSet, index, options);
+		return (stored == null || !CalendarTime.isEarly(stored.toInstant())) ? stored
+				: rule(resultSet, index).choose(stored::toInstant, () -> CalendarTime.received(stored.toInstant()))
+					.atOffset(ZoneOffset.UTC);
 	}
 
 }

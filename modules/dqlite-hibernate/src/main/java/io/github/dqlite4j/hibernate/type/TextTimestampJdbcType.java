@@ -1,19 +1,24 @@
 package io.github.dqlite4j.hibernate.type;
 
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
-import java.time.ZoneId;
 
-import io.github.dqlite4j.jdbc.DqliteResultSet;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import jakarta.persistence.TemporalType;
 import org.hibernate.type.descriptor.WrapperOptions;
 import org.hibernate.type.descriptor.java.JavaType;
 import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.DqliteResultSet;
+import io.github.dqlite4j.jdbc.internal.schema.CalendarTime;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.type.TemporalText;
 
 /**
  * Local dates with a time, stored as {@code yyyy-MM-dd HH:mm:ss.fffffffff}.
@@ -34,12 +39,44 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 	@Override
 	protected <X> LocalDateTime toJdbc(JavaType<X> javaType, X value, WrapperOptions options) {
 		if (value instanceof LocalDateTime dateTime) {
-			warnOfOtherZone(options);
 			return dateTime;
 		}
-		Timestamp timestamp = javaType.unwrap(value, Timestamp.class, options);
-		warnOfOldCalendar(timestamp);
-		return LocalDateTime.ofInstant(timestamp.toInstant(), zone(options));
+		return LocalDateTime.ofInstant(javaType.unwrap(value, Timestamp.class, options).toInstant(), zone(options));
+	}
+
+	@Override
+	protected <X> void bind(PreparedStatement statement, int index, JavaType<X> javaType, X value,
+			WrapperOptions options) throws SQLException {
+		LocalDateTime older = toJdbc(javaType, value, options);
+		if (older.getYear() < 1 || older.getYear() > 9999) {
+			set(statement, index, older);
+			return;
+		}
+		Instant instant = javaType.unwrap(value, Timestamp.class, options).toInstant();
+		statement.setObject(index, new TypedText(Kind.TIMESTAMP, TemporalText.of(older), null,
+				TypedText.sent(Kind.TIMESTAMP, instant, calendarZone(options))));
+	}
+
+	@Override
+	protected <X> @Nullable X extract(ResultSet resultSet, int index, JavaType<X> javaType, WrapperOptions options)
+			throws SQLException {
+		return rule(resultSet, index).choose(() -> super.extract(resultSet, index, javaType, options), () -> {
+			Instant instant = instant(resultSet, index, options);
+			return (instant != null) ? javaType.wrap(Timestamp.from(instant), options) : null;
+		});
+	}
+
+	/**
+	 * Return the instant of the {@code Timestamp} that PostgreSQL's driver reads.
+	 */
+	private static @Nullable Instant instant(ResultSet resultSet, int index, WrapperOptions options)
+			throws SQLException {
+		if (resultSet.unwrap(DqliteResultSet.class).getStoredValue(index) instanceof String text
+				&& !text.endsWith("Z")) {
+			return CalendarTime.instant(resultSet.getObject(index, LocalDateTime.class), calendarZone(options));
+		}
+		Timestamp timestamp = resultSet.getTimestamp(index);
+		return (timestamp != null) ? timestamp.toInstant() : null;
 	}
 
 	/**
@@ -61,24 +98,11 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 	@Override
 	protected <X> X fromJdbc(JavaType<X> javaType, LocalDateTime value, WrapperOptions options) {
 		if (javaType.getJavaTypeClass() == LocalDateTime.class) {
-			warnOfOtherZone(options);
 			return javaType.wrap(value, options);
 		}
 		// of an hour that the clocks repeat, JDBC drivers take the second
 		Timestamp timestamp = Timestamp.from(value.atZone(zone(options)).withLaterOffsetAtOverlap().toInstant());
-		warnOfOldCalendar(timestamp);
 		return javaType.wrap(timestamp, options);
-	}
-
-	/**
-	 * Before 1900, {@code Timestamp} has other offsets than {@code java.time}, and before
-	 * 1582 other days. Following it would shift the values that are already stored.
-	 */
-	private static void warnOfOldCalendar(Timestamp timestamp) {
-		if (timestamp.getTime() < 0 && !timestamp.toLocalDateTime()
-			.equals(LocalDateTime.ofInstant(timestamp.toInstant(), ZoneId.systemDefault()))) {
-			Difference.OLD_CALENDAR.appliesTo("An attribute of an entity");
-		}
 	}
 
 }

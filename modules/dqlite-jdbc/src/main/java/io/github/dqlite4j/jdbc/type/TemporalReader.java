@@ -32,7 +32,11 @@ public final class TemporalReader {
 	private TemporalReader() {
 	}
 
-	private static <T> @Nullable T read(RowBatch row, int column, String type, Function<TemporalText.Parts, T> function)
+	/**
+	 * Read a value from its parts.
+	 * @param type what it is read as, for errors
+	 */
+	public static <T> @Nullable T read(RowBatch row, int column, String type, Function<TemporalText.Parts, T> function)
 			throws SQLException {
 		if (ColumnReader.isNull(row, column)) {
 			return null;

@@ -11,6 +11,7 @@ import java.time.OffsetTime;
 import java.time.Year;
 import java.time.YearMonth;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.Date;
@@ -18,9 +19,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-
-import io.github.dqlite4j.jdbc.type.TemporalText;
-import io.github.dqlite4j.spring.internal.data.RelationalDialect;
 
 import org.springframework.data.convert.ConverterBuilder;
 import org.springframework.data.r2dbc.dialect.R2dbcDialect;
@@ -32,6 +30,9 @@ import org.springframework.data.relational.core.sql.SqlIdentifier;
 import org.springframework.data.relational.core.sql.render.PostgresUpsertRenderContext;
 import org.springframework.data.relational.core.sql.render.UpsertRenderContext;
 import org.springframework.r2dbc.core.binding.BindMarkersFactory;
+
+import io.github.dqlite4j.jdbc.type.TemporalText;
+import io.github.dqlite4j.spring.internal.data.RelationalDialect;
 
 /**
  * Spring Data R2DBC dialect for dqlite.
@@ -94,6 +95,8 @@ public sealed class DqliteR2dbcDialect extends RelationalDialect implements R2db
 						(time) -> LocalDateTime.ofInstant(time.toInstant(), ZoneId.systemDefault())),
 				read(OffsetDateTime.class, Date.class, (time) -> Date.from(time.toInstant())),
 				read(OffsetDateTime.class, Timestamp.class, (time) -> Timestamp.from(time.toInstant())),
+				read(LocalDateTime.class, OffsetDateTime.class, (time) -> inUtc(time).toOffsetDateTime()),
+				read(LocalDateTime.class, ZonedDateTime.class, DqliteR2dbcDialect::inUtc),
 				read(LocalDateTime.class, Date.class, (time) -> new Date(Timestamp.valueOf(time).getTime())),
 				read(LocalDateTime.class, Timestamp.class, Timestamp::valueOf),
 				read(LocalDate.class, java.sql.Date.class, java.sql.Date::valueOf),
@@ -110,6 +113,10 @@ public sealed class DqliteR2dbcDialect extends RelationalDialect implements R2db
 				read(String.class, MonthDay.class, MonthDay::parse),
 				read(Number.class, Boolean.class, (value) -> value.doubleValue() != 0),
 				read(Number.class, Year.class, (value) -> Year.of(value.intValue())));
+	}
+
+	private static ZonedDateTime inUtc(LocalDateTime local) {
+		return local.atZone(ZoneId.systemDefault()).withZoneSameInstant(ZoneOffset.UTC);
 	}
 
 	private static <S, T> Object read(Class<S> stored, Class<T> property, Function<S, T> conversion) {

@@ -21,6 +21,9 @@ public enum StoredForm {
 	/** The text that PostgreSQL prints. */
 	JSONB(JsonColumns.JSONB),
 
+	/** What PostgreSQL's drivers would store, in microseconds. See {@link TimeRule}. */
+	TIME("(?i)(TIMESTAMP(TZ)?|(SMALL)?DATETIME(2|OFFSET)?)\\b[\\s\\d()A-Z]*+|TIME\\b([\\s\\d()]|WITHOUT|TIME|ZONE)*+"),
+
 	/** Values are stored as they are written, or their type has only one spelling. */
 	NONE("(?!)");
 

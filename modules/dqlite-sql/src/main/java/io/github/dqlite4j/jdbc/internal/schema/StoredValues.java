@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc.internal.schema;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.time.ZoneId;
 import java.util.HexFormat;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -15,7 +14,6 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
 import io.github.dqlite4j.jdbc.internal.values.JsonbText;
@@ -38,7 +36,7 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 	/**
 	 * PostgreSQL has no more digits after the seconds.
 	 */
-	private static final int MICROSECONDS = 6;
+	public static final int MICROSECONDS = 6;
 
 	private static final Pattern NUMBER = Pattern
 		.compile("\\s*+[-+]?+(\\d++(\\.\\d*+)?+|\\.\\d++)([eE][-+]?+\\d{1,9}+)?+\\s*+");
@@ -74,16 +72,10 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 		}
 		Object plain = (value instanceof TypedText truth && truth.kind() == Kind.BOOLEAN && spellsBooleans())
 				? truth.text() : TypedText.plain(value);
-		boolean hasZone = value instanceof TypedText typed && typed.instant() != null;
-		if ((this.checks || hasZone) && this.type.kind() == Kind.TIMESTAMP && TypedText.kindOf(value) == Kind.INSTANT
-				&& !TimeValue.isUtc(ZoneId.systemDefault())) {
-			Difference.INSTANT_WITHOUT_ZONE.appliesTo(this.name);
-		}
 		return switch (this.type.kind()) {
 			case DECIMAL -> decimal(value);
 			case INTEGER -> integer(value);
-			case DATE, TIME, TIMESTAMP, INSTANT -> (plain instanceof String || this.checks)
-					? new TimeValue(value).stored(this.type.kind(), digits(this.type, this.checks), refusal()) : plain;
+			case DATE, TIME, TIMESTAMP, INSTANT -> (plain instanceof String || this.checks) ? time(value) : plain;
 			case BOOLEAN -> convert(plain, "boolean", -1);
 			case UUID -> convert(plain, "uuid", -1);
 			case JSON -> (this.type.form() == StoredForm.JSONB) ? JsonbText.of(plain, refusal())
@@ -108,6 +100,13 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 	 */
 	private boolean spellsBooleans() {
 		return (this.type.kind() == Kind.TEXT || this.type.kind() == Kind.JSON) && !GeneratedSql.isRunning();
+	}
+
+	private Object time(Object value) throws SQLException {
+		TimeValue time = new TimeValue(value);
+		int digits = digits(this.type, this.checks);
+		return (this.type.form() == StoredForm.TIME) ? time.formed(this.type.kind(), digits, refusal())
+				: time.stored(this.type.kind(), digits, refusal());
 	}
 
 	private @Nullable String refusal() {

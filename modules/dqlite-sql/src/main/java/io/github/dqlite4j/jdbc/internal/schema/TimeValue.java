@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -14,11 +15,12 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import io.github.dqlite4j.jdbc.type.TemporalText;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A parameter or literal that is a date or time, in the forms in which it is stored. A
@@ -36,6 +38,8 @@ public record TimeValue(Object value) {
 
 	private static final DateTimeFormatter OFFSET = new DateTimeFormatterBuilder().appendOffset("+HH:mm:ss", "+00")
 		.toFormatter(Locale.ROOT);
+
+	private static final Pattern STORED = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d )?\\d\\d:\\d\\d:\\d\\d\\.\\d{9}Z?");
 
 	private static final Pattern END_OF_DAY = Pattern
 		.compile("(?:(\\d{4}-\\d\\d-\\d\\d)[ T])?24:00(?::00(?:\\.0*+)?)?((?:Z|[-+][\\d:]++)?)");
@@ -118,6 +122,57 @@ public record TimeValue(Object value) {
 	}
 
 	/**
+	 * Like {@link #stored}, for a type with the form {@link StoredForm#TIME}. An instant
+	 * becomes a local time, except that Hibernate's counts in UTC.
+	 */
+	public Object formed(Kind type, int digits, @Nullable String name) throws SQLException {
+		boolean isLocal = kind() == Kind.TIMESTAMP || kind() == Kind.MOMENT;
+		Object time = (type != Kind.TIMESTAMP || isLocal) ? stored(type, -1, name)
+				: (kind() == Kind.INSTANT && ((TypedText) this.value).instant() != null)
+						? new TimeValue(local()).wall(name) : wall(name);
+		Object rounded = inMicroseconds(time);
+		if (digits < 0) {
+			return rounded;
+		}
+		// PostgreSQL rounds a half away from the year 2000
+		if (type != Kind.TIME && rounded instanceof String text && STORED.matcher(text).matches()
+				&& text.compareTo("0001") > 0 && text.compareTo("2000") < 0) {
+			rounded = TemporalText.of(TemporalText.parse(text).dateTime().minusNanos(1));
+		}
+		return Objects.requireNonNull(Conversions.convert(rounded, type.name().toLowerCase(Locale.ROOT), digits, name));
+	}
+
+	/**
+	 * Round a time in its stored spelling to microseconds. The end of a day stands for
+	 * 24:00 and stays, and that of the last year is rounded down.
+	 */
+	public static Object inMicroseconds(Object time) {
+		if (!(time instanceof String text)) {
+			return time;
+		}
+		int end = text.length() - (text.endsWith("Z") ? 1 : 0);
+		int micros = end - "000".length();
+		if (end != TIME_LENGTH && end != TIMESTAMP_LENGTH || text.startsWith("000", micros)
+				|| !STORED.matcher(text).matches()) {
+			return text;
+		}
+		String zeros = "000" + text.substring(end);
+		char last = text.charAt(micros - 1);
+		if (text.charAt(micros) < '5' || text.startsWith("9999-12-31 23:59:59.999999")) {
+			return text.substring(0, micros) + zeros;
+		}
+		if (last < '9') {
+			return text.substring(0, micros - 1) + (char) (last + 1) + zeros;
+		}
+		if (end == TIME_LENGTH) {
+			LocalTime next = LocalTime.parse(text.substring(0, micros)).plusNanos(1000);
+			return TemporalText.of(next.equals(LocalTime.MIDNIGHT) ? LocalTime.MAX : next) + text.substring(end);
+		}
+		return TemporalText.of(TemporalText.parse(text.substring(0, micros)).dateTime().plusNanos(1000))
+				+ text.substring(end);
+	}
+
+	/**
 	 * Return the date and time as they are written, without an offset.
 	 */
 	public Object wall(@Nullable String name) throws SQLException {
@@ -140,7 +195,7 @@ public record TimeValue(Object value) {
 	}
 
 	private Object instant() {
-		if (this.value instanceof TypedText typed && typed.kind() == Kind.MOMENT && typed.instant() != null) {
+		if (this.value instanceof TypedText typed && typed.takesTypeOfDate() && typed.instant() != null) {
 			return TemporalText.of(typed.instant());
 		}
 		Object plain = TypedText.plain(this.value);

@@ -1,18 +1,22 @@
 package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.math.BigDecimal;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
 import java.util.List;
+import java.util.TimeZone;
 
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.type.TemporalText;
 
 /**
  * The value of a parameter that the engine gets as text, although it is none. A
@@ -23,12 +27,21 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
  * @param text the text for the engine
  * @param instant the instant of a {@link Kind#MOMENT}, or of a time with an offset or a
  * zone
+ * @param formed the time that takes its place under {@link TimeRule#POSTGRESQL}, if that
+ * is another one
  */
-public record TypedText(Kind kind, String text, @Nullable Instant instant) {
+public record TypedText(Kind kind, String text, @Nullable Instant instant, @Nullable TypedText formed) {
 
 	private static final TypedText TRUE = new TypedText(Kind.BOOLEAN, "true", null);
 
 	private static final TypedText FALSE = new TypedText(Kind.BOOLEAN, "false", null);
+
+	/**
+	 * Create a value that is the same for all columns.
+	 */
+	public TypedText(Kind kind, String text, @Nullable Instant instant) {
+		this(kind, text, instant, null);
+	}
 
 	/**
 	 * Return a boolean.
@@ -64,7 +77,61 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 			default ->
 				(text.length() == TimeValue.TIMESTAMP_LENGTH + 1 && text.endsWith("Z")) ? Kind.INSTANT : Kind.TEXT;
 		};
-		return (kind != Kind.TEXT) ? new TypedText(kind, text, instant) : text;
+		if (kind == Kind.INSTANT && given instanceof Instant exact) {
+			return new TypedText(kind, text, null, new TypedText(kind, text, exact));
+		}
+		return (kind != Kind.TEXT) ? new TypedText(kind, text, instant).in(null) : text;
+	}
+
+	/**
+	 * Return a time of the classes before {@code java.time} with what PostgreSQL's driver
+	 * sends for it, and any other value as it is.
+	 * @param zone that of its calendar, or {@code null} for that of the JVM
+	 */
+	public TypedText in(@Nullable TimeZone zone) {
+		return (this.kind == Kind.MOMENT && this.instant != null && CalendarTime.isEarly(this.instant))
+				? new TypedText(this.kind, this.text, this.instant,
+						sent(this.kind, this.instant, (zone != null) ? zone : TimeZone.getDefault()))
+				: this;
+	}
+
+	/**
+	 * Return what PostgreSQL's driver sends for a {@code Timestamp} with a calendar.
+	 */
+	public static TypedText sent(Kind kind, Instant instant, TimeZone zone) {
+		return new TypedText(kind, TemporalText.of(CalendarTime.local(instant, zone)), CalendarTime.sent(instant));
+	}
+
+	/**
+	 * Return the value of a parameter under a rule.
+	 * @throws SQLException if the rule is not known, and it matters
+	 */
+	public TypedText under(TimeRule rule) throws SQLException {
+		if (this.formed == null) {
+			return this;
+		}
+		boolean differs = rule == TimeRule.MIXED && (!this.formed.text.equals(this.text)
+				|| this.kind == Kind.INSTANT && !TimeValue.isUtc(ZoneId.systemDefault()));
+		if (differs) {
+			throw TimeRule.ambiguity();
+		}
+		return (rule == TimeRule.POSTGRESQL) ? this.formed : this;
+	}
+
+	/**
+	 * Return whether PostgreSQL's driver sends this time without a type, as it does a
+	 * {@code Timestamp}. Beside a date, it is then a date.
+	 */
+	public boolean takesTypeOfDate() {
+		return this.kind == Kind.MOMENT || this.kind == Kind.TIMESTAMP && (this.instant != null || this.formed != null);
+	}
+
+	/**
+	 * Return the text, for those who log the parameters of a statement.
+	 */
+	@Override
+	public String toString() {
+		return this.text;
 	}
 
 	private static @Nullable Instant instant(@Nullable Object given) {

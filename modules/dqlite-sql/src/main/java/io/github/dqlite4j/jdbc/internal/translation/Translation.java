@@ -15,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
@@ -55,6 +56,16 @@ public final class Translation {
 
 	private final List<ConvertedString> converted;
 
+	/**
+	 * The rule of each parameter.
+	 */
+	private final List<TimeRule> timeRules;
+
+	/**
+	 * The rule of the tables, for results whose columns are not known.
+	 */
+	private final TimeRule timeRule;
+
 	Translation(SqlStatement statement, List<Slot> slots, List<ResultColumn> results, Context context,
 			@Nullable CreateTableAs copy, @Nullable KeyLookups keyLookups) throws SQLException {
 		this.statement = statement;
@@ -69,6 +80,8 @@ public final class Translation {
 		this.keyLookups = keyLookups;
 		this.assumptions = context.arguments().assumptions();
 		this.converted = context.arguments().converted();
+		this.timeRules = context.timeRules().ofParameters();
+		this.timeRule = context.timeRules().of(null);
 	}
 
 	/**
@@ -87,6 +100,8 @@ public final class Translation {
 		this.doubt = doubt;
 		this.assumptions = List.of();
 		this.converted = List.of();
+		this.timeRules = List.of();
+		this.timeRule = TimeRule.NONE;
 	}
 
 	/**
@@ -140,6 +155,14 @@ public final class Translation {
 	 */
 	public ResultType values(int column) {
 		return (column < this.results.size()) ? this.results.get(column).values() : ResultType.UNKNOWN;
+	}
+
+	/**
+	 * Return what the times in a result column mean.
+	 * @param column the index, from 0
+	 */
+	public TimeRule timeRule(int column) {
+		return (column < this.results.size()) ? this.results.get(column).timeRule() : this.timeRule;
 	}
 
 	/**
@@ -238,7 +261,7 @@ public final class Translation {
 	 * @param clock is asked first, and only if the statement uses the time
 	 */
 	public @Nullable Object[] bind(@Nullable Object[] given, Clock clock) throws SQLException {
-		@Nullable Object[] arguments = ConvertedString.convert(this.converted, given);
+		@Nullable Object[] arguments = underTimeRules(ConvertedString.convert(this.converted, given));
 		@Nullable Object[] values = new Object[this.slots.length];
 		for (int i = 0; this.usesClock && i < values.length; i++) {
 			if (isClock(this.slots[i])) {
@@ -251,6 +274,17 @@ public final class Translation {
 			}
 		}
 		return values;
+	}
+
+	private @Nullable Object[] underTimeRules(@Nullable Object[] given) throws SQLException {
+		@Nullable Object[] arguments = given;
+		for (int i = 0; i < given.length && i < this.timeRules.size(); i++) {
+			if (given[i] instanceof TypedText time && time.formed() != null) {
+				arguments = (arguments == given) ? given.clone() : arguments;
+				arguments[i] = time.under(this.timeRules.get(i));
+			}
+		}
+		return arguments;
 	}
 
 	private static boolean isClock(Slot slot) {

@@ -43,13 +43,6 @@ public enum Difference {
 			"Values of this type are neither checked nor converted, and are compared and sorted as they are written. "
 					+ "Write them in one spelling, and sort by another column"),
 
-	TIME_BESIDE_DATE(
-			"A Timestamp keeps its time of day when it is compared with a date, where PostgreSQL's driver drops it. Bind a date"),
-
-	INSTANT_WITHOUT_ZONE(
-			"An instant counts as its time in UTC in a column without a zone, while now() and literals are local there. "
-					+ "Declare TIMESTAMP WITH TIME ZONE"),
-
 	PADDING("CHAR(n) is not padded with blanks, and blanks at the end count in keys, groups and functions. Declare VARCHAR or cast to it, and trim the values"),
 
 	UUID_AS_BYTES(
@@ -57,12 +50,6 @@ public enum Difference {
 
 	CASE_OF_KEY(
 			"A unique index on lower or upper compares the rows of one INSERT … SELECT with each other by their ASCII letters only. Select DISTINCT ON that expression"),
-
-	OLD_CALENDAR(
-			"A Date, Calendar or Timestamp before 1900 is converted by the rules of java.time, so SQL sees another local time than it prints. Map the column as LocalDateTime"),
-
-	UNSHIFTED(
-			"LocalDateTime and LocalTime are stored and read as they are, not shifted from the JVM's zone to this one. Run the JVM in that zone, or map an Instant"),
 
 	ADDRESS_AS_BYTES(
 			"An IP address is stored as bytes, which keys, joins, functions and getString do not take for its text. For a new column, map the attribute with @JdbcTypeCode(SqlTypes.VARCHAR)"),

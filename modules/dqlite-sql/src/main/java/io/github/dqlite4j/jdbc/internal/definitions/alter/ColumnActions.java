@@ -242,13 +242,24 @@ final class ColumnActions {
 			value = null;
 		}
 		ColumnDraft translated = alteration.translateColumn(column,
-				Objects.toString(StoredForm.commentBefore(change.type()), "") + change.type().text()
-						+ ((value != null) ? " DEFAULT " + value : ""));
+				typeWithMark(column, change) + ((value != null) ? " DEFAULT " + value : ""));
 		if (translated.has(Kind.DEFAULT)) {
 			column.set(Kind.DEFAULT, translated.clause(Kind.DEFAULT));
 		}
 		keepCollation(column, translated, change.collated());
 		takeType(alteration, column, translated, calculation(change, column, translated));
+	}
+
+	/**
+	 * Return the new type of a column. One that has times keeps their rule unless a
+	 * comment says otherwise, because only a {@link TimeConversion} can change that.
+	 */
+	private static String typeWithMark(ColumnDraft column, TableAction.SetType change) {
+		String comment = StoredForm.commentBefore(change.type());
+		String type = change.type().text();
+		boolean keepsRule = StoredForm.ofType(column.type()) == StoredForm.TIME
+				&& StoredForm.ofType(type) == StoredForm.TIME;
+		return (comment != null) ? comment + type : keepsRule ? column.form().repeated(type) : type;
 	}
 
 	private static boolean isEnum(TableAlteration alteration, String type) throws SQLException {

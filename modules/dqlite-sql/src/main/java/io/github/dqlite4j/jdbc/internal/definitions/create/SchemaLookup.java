@@ -70,7 +70,7 @@ public interface SchemaLookup {
 
 			@Override
 			public boolean gives(StoredForm form) throws SQLException {
-				return session.allHaveForms();
+				return session.allHaveForms() && (form != StoredForm.TIME || NewTimeColumns.areMarked(session));
 			}
 
 			@Override

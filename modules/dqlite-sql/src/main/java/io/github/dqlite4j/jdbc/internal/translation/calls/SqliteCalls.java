@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.SqliteTimeFunctions;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
@@ -19,6 +21,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Arithmetic;
+import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -34,7 +37,7 @@ import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 
 /**
  * Translates one call of a function.
@@ -396,6 +399,11 @@ public final class SqliteCalls {
 			}
 		}
 		else if (name.equals("DATE") && sql.size() == 1) {
+			// PostgreSQL takes this for a cast, where SQLite gives NULL for any other
+			// spelling
+			if (first().is(Kind.TEXT) && this.context.checksOnNode() && !GeneratedSql.isRunning()) {
+				return Casts.exactCast(this.context, first(), "date");
+			}
 			sql.set(0, TimeSql.local(this.context, first().withSql(sql.get(0))));
 		}
 		return Value.of(write(sql), this.type, name.equals("DATETIME") ? Form.SPELLED : Form.STORED);

@@ -8,6 +8,9 @@ import java.util.regex.Pattern;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
+import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
+import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -22,6 +25,7 @@ import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -64,14 +68,7 @@ public final class Casts {
 				String text = plain.of(isRespelled ? TimeSql.text(context, value) : Texts.text(context, value));
 				yield Value.of((type.size() > 0) ? "substr(" + text + ", 1, " + type.size() + ")" : text, Kind.TEXT);
 			}
-			case DATE, TIME, TIMESTAMP, INSTANT -> {
-				String sql = (value.known() != null) ? Coercions.known(context, value, type, CAST)
-						: Coercions.time(context,
-								(type.kind() == Kind.INSTANT) ? TimeSql.ofText(context, value) : value, type, CAST,
-								true);
-				boolean spelled = value.is(Form.NOW) && (type.kind() == Kind.INSTANT || !context.hasPostgresRules());
-				yield Value.of("(" + sql + ")", SqlType.of(type.kind()), spelled ? Form.SPELLED : Form.STORED);
-			}
+			case DATE, TIME, TIMESTAMP, INSTANT -> castToTime(context, value, type);
 			case BOOLEAN ->
 				Value.of((value.is(Kind.INTEGER) || value.isWidenedInteger()) ? "((" + value.sql() + ") <> 0)"
 						: plain.of(truth(context, textOf(context, value), type)), Kind.BOOLEAN);
@@ -216,6 +213,27 @@ public final class Casts {
 		String invalid = (!context.hasPostgresRules() && !isStored) ? stored : context.backend()
 			.failure(SqlState.INVALID_TEXT_REPRESENTATION, "A value of the cast is not a boolean: use true or false");
 		return sql + " ELSE iif((" + stored + ") IS NULL, NULL, " + invalid + ") END";
+	}
+
+	private static Value castToTime(Context context, Value value, SqlType type) throws SQLException {
+		TimeRule rule = context.timeRules().of(null);
+		boolean hasOlder = rule == TimeRule.OLDER || rule == TimeRule.MIXED || context.isDefinition();
+		if (value.known() != null) {
+			// without a table, nothing speaks against the local time of an offset
+			String sql = (rule == TimeRule.NONE && !hasOlder && type.kind() == Kind.TIMESTAMP)
+					? context.derive(value,
+							(given) -> new StoredValues((given instanceof TypedText time && time.instant() == null)
+									? type : type.withForm(StoredForm.TIME), CAST, true)
+								.apply(given))
+					: Coercions.known(context, value, type, CAST);
+			return Value.of("(" + sql + ")", type.kind());
+		}
+		String sql = Coercions.time(context, (type.kind() == Kind.INSTANT) ? TimeSql.ofText(context, value) : value,
+				type, CAST, true);
+		// Hibernate compares this instant with those that it has stored in UTC
+		boolean spelled = value.is(Form.NOW) && (!context.hasPostgresRules()
+				|| type.kind() == Kind.INSTANT && (hasOlder || GeneratedSql.isRunning()));
+		return Value.of("(" + sql + ")", SqlType.of(type.kind()), spelled ? Form.SPELLED : Form.STORED);
 	}
 
 	private static Value castToDecimal(Context context, Value value, SqlType type, Cast plain) throws SQLException {

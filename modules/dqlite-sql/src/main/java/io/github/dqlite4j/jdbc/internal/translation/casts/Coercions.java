@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.StoredRounding;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -34,6 +35,7 @@ import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 
 /**
  * Converts a value that is no array to the form in which a type stores it.
@@ -58,7 +60,7 @@ public final class Coercions {
 		if (literal instanceof String text && (type.kind() == Kind.BINARY || type.kind() == Kind.BYTEA)) {
 			return context.derive(value, (given) -> StoredValues.bytes(text, type.kind()));
 		}
-		StoredValues stored = new StoredValues(type, name, context.hasPostgresRules());
+		StoredValues stored = new StoredValues(context.timeRules().target(type), name, context.hasPostgresRules());
 		if (literal instanceof TypedText number && !type.keepsText()) {
 			// as it is written, unless the column changes it
 			boolean free = type.kind() == Kind.DECIMAL && type.scale() < 0 && !context.hasPostgresRules();
@@ -193,7 +195,12 @@ public final class Coercions {
 
 	static String time(Context context, Value given, SqlType type, String name, boolean casts) throws SQLException {
 		Value value = (casts && type.kind() != Kind.TIME) ? TimeSql.withValidDay(context, given) : given;
-		int digits = StoredValues.digits(type, context.hasPostgresRules());
+		boolean hasForm = context.timeRules().target(type).form() == StoredForm.TIME
+				&& context.backend().convertsTimes();
+		int declared = StoredValues.digits(type, context.hasPostgresRules());
+		// the clock has no more digits
+		int digits = (declared < 0 && hasForm && !value.is(Form.NOW) && !value.isClock()) ? StoredValues.MICROSECONDS
+				: declared;
 		boolean shifts = value.kind().isTemporal() && value.is(Kind.INSTANT) != (type.kind() == Kind.INSTANT)
 				|| context.isTrigger() && !value.is(Kind.INSTANT) && value.origin()
 					.hasPart((part) -> part instanceof Expression.Literal word && word.value().equals("now"));
@@ -206,6 +213,16 @@ public final class Coercions {
 		if (type.kind() == Kind.INSTANT) {
 			String utc = TimeSql.utc(context, value);
 			return (value.is(Form.NOW) && digits < 0) ? utc : converted(context, utc, type, digits, name);
+		}
+		// the dialect for Hibernate casts an instant to complete its spelling
+		if (hasForm && type.kind() == Kind.TIMESTAMP && !value.kind().isTemporal()
+				&& !(casts && GeneratedSql.isRunning())) {
+			return context.backend()
+				.convert(DecimalSql.number(context, value), TimeForm.LOCAL.conversion(), digits,
+						context.hasPostgresRules() ? name : null);
+		}
+		if (hasForm && !casts && value.is(Kind.INSTANT) && value.is(Form.SPELLED)) {
+			value = Value.of(value.sql(), Kind.INSTANT);
 		}
 		String local = TimeSql.local(context, value);
 		if (value.is(Form.NOW) && type.kind() == Kind.TIMESTAMP && digits < 0 && !casts || value.is(Kind.DATE)

@@ -62,6 +62,7 @@ public final class Comparisons {
 	 */
 	public static List<String> forms(Context context, List<Value> given, boolean orders) throws SQLException {
 		List<Value> operands = withValidLabels(context, given);
+		context.timeRules().note(given);
 		EnumOrder labels = orders ? EnumOrder.forComparing(operands) : null;
 		if (labels != null) {
 			return labels.positions(operands);

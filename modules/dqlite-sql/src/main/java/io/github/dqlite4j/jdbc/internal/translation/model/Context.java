@@ -47,6 +47,8 @@ public final class Context {
 
 	private final Origins origins;
 
+	private final TimeRules timeRules;
+
 	private final Findings findings = new Findings();
 
 	private final NamedLocks locks = new NamedLocks();
@@ -78,6 +80,7 @@ public final class Context {
 		this.slots = new Slots(arguments.count(), target);
 		this.backend = Backend.of(target, this.slots);
 		this.sequences = new SequenceUses(arguments.count());
+		this.timeRules = new TimeRules(arguments.count());
 		this.environment = environment.apply(this);
 		this.analysis = new Analysis(this.environment);
 		this.origins = new Origins(this.analysis);
@@ -109,6 +112,10 @@ public final class Context {
 
 	public Origins origins() {
 		return this.origins;
+	}
+
+	public TimeRules timeRules() {
+		return this.timeRules;
 	}
 
 	public Findings findings() {

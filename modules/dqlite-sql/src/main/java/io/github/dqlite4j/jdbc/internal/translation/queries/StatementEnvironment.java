@@ -60,7 +60,7 @@ public final class StatementEnvironment implements Environment {
 		String lower = name.toLowerCase(Locale.ROOT);
 		TableName key = new TableName(schema, lower);
 		if (!lower.startsWith("sqlite_") && !lower.startsWith("pragma_") && !this.found.containsKey(key)) {
-			this.found.put(key, this.catalog.table(schema, name));
+			this.found.put(key, this.context.timeRules().note(this.catalog.table(schema, name)));
 		}
 		return this.found.get(key);
 	}
@@ -81,7 +81,7 @@ public final class StatementEnvironment implements Environment {
 
 	@Override
 	public @Nullable Table declaredBy(Query query) throws SQLException {
-		return StoredRows.declaredBy(query);
+		return this.context.timeRules().note(StoredRows.declaredBy(query));
 	}
 
 	@Override

@@ -1,8 +1,10 @@
 package io.github.dqlite4j.jdbc.internal.translation.statements;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 
 /**
  * How a result column is read.
@@ -15,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param name what its table or query calls it
  * @param label what PostgreSQL calls it, if that is not the engine's name
  * @param values what its values are, however they are read
+ * @param timeRule what its times mean
  */
 public record ResultColumn(@Nullable SqlType type, boolean time, boolean local, boolean interval, boolean jsonb,
-		String name, @Nullable String label, ResultType values) {
+		String name, @Nullable String label, ResultType values, TimeRule timeRule) {
 
 	/**
 	 * Return its label. The engine may have other capitals, or a number behind a repeated

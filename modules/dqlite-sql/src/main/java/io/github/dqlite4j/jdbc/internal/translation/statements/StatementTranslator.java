@@ -180,7 +180,8 @@ public final class StatementTranslator {
 			Relation.Output output = relation.columns().get(types.size());
 			types.add(new ResultColumn(type, value.kind().isTemporal(), local, value.interval() != null,
 					exact && JsonbTexts.lacksForm(value) && value.column() == null && value.known() == null,
-					output.name(), output.label(), resultType(value, output.label(), onePart)));
+					output.name(), output.label(), resultType(value, output.label(), onePart),
+					this.context.timeRules().of(value)));
 		}
 		return types;
 	}

@@ -1,6 +1,8 @@
 package io.github.dqlite4j.jdbc.internal.translation.time;
 
 import java.sql.SQLException;
+import java.time.ZoneId;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -9,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
@@ -17,7 +20,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.type.TemporalText;
 
 /**
  * Compares times by their value: it chooses one spelling for all operands, in which texts
@@ -57,9 +60,16 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 			return times.stream().allMatch((value) -> value.is(Kind.TIME))
 					? new TimeComparison(context, subject, TimeForm.TIME, orders) : null;
 		}
+		boolean ofDates = stored.stream().allMatch((value) -> value.is(Kind.DATE));
 		if (times.stream().allMatch((value) -> value.is(Kind.DATE))) {
-			return stored.stream().allMatch((value) -> value.is(Kind.DATE))
-					? new TimeComparison(context, subject, TimeForm.DATE, orders) : null;
+			return ofDates ? new TimeComparison(context, subject, TimeForm.DATE, orders) : null;
+		}
+		// PostgreSQL gives a Timestamp the type of the date beside it
+		if (ofDates && subject != null
+				&& times.stream()
+					.allMatch((value) -> value.is(Kind.DATE)
+							|| value.is(Kind.MOMENT) && value.known() != null && value.known().parameter() > 0)) {
+			return new TimeComparison(context, subject, TimeForm.DATE, orders);
 		}
 		boolean utc = subject == null || stored.stream().anyMatch(TimeComparison::isInstant);
 		return new TimeComparison(context, subject, utc ? TimeForm.UTC : TimeForm.LOCAL, orders);
@@ -151,34 +161,45 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 		TimeValue time = new TimeValue(given);
 		String name = (this.context.hasPostgresRules() && !mayBeInCopy(given)
 				|| this.orders && StoredValues.isBeyond9999(given)) ? NAME : null;
-		if (this.form == TimeForm.DATE || this.form == TimeForm.TIME) {
-			return time.stored(this.form == TimeForm.DATE ? Kind.DATE : Kind.TIME, -1, name);
-		}
-		Table.Column column = (this.subject != null) ? this.subject.column() : null;
+		boolean hasForm = this.context.timeRules().of(this.subject) == TimeRule.POSTGRESQL;
 		boolean date = this.subject != null && this.subject.is(Kind.DATE);
-		String text = TypedText.plain(given).toString();
-		if (date && TypedText.kindOf(given) == Kind.MOMENT && !text.endsWith("00:00:00.000000000")) {
-			Difference.TIME_BESIDE_DATE.appliesTo((column != null) ? column.fullName() : "A calculated date");
+		if (this.form == TimeForm.DATE) {
+			return time.stored(Kind.DATE, -1, name);
 		}
-		if (TypedText.kindOf(given) == Kind.INSTANT
-				&& (date || !utc && column != null && isLocalBeside(column, (TypedText) given))) {
-			return time.local();
+		if (date && !utc && given instanceof TypedText typed && typed.takesTypeOfDate()) {
+			return new TimeValue(time.stored(Kind.DATE, -1, name)).wall(name);
 		}
-		return utc ? time.utc(name) : time.wall(name);
+		if (given instanceof TypedText typed && typed.kind() == Kind.INSTANT && this.form != TimeForm.TIME
+				&& (date || !utc && isLocal(typed, hasForm))) {
+			return hasForm ? besideLocalTimes(time.local(), typed) : time.local();
+		}
+		Object text = (this.form == TimeForm.TIME) ? time.stored(Kind.TIME, -1, name)
+				: utc ? time.utc(name) : time.wall(name);
+		return hasForm ? TimeValue.inMicroseconds(text) : text;
+	}
+
+	/**
+	 * PostgreSQL compares local times with an instant as instants, and takes an hour that
+	 * the clocks repeat for its second pass. So an instant of the first pass lies before
+	 * all of that hour, between two microseconds.
+	 */
+	private static Object besideLocalTimes(String local, TypedText instant) {
+		ZoneOffsetTransition change = ZoneId.systemDefault()
+			.getRules()
+			.getTransition(TemporalText.parse(local).dateTime());
+		return (change != null && instant.instant() != null && instant.instant().isBefore(change.getInstant()))
+				? TemporalText.of(change.getDateTimeAfter().minusNanos(1)) : TimeValue.inMicroseconds(local);
 	}
 
 	/**
 	 * Return whether an instant is compared by its local time, as PostgreSQL does with an
-	 * {@code OffsetDateTime}. An {@code Instant} is not, because Hibernate keeps those as
-	 * times of UTC.
+	 * {@code OffsetDateTime}. That of Hibernate counts in UTC, and so does any
+	 * {@code Instant} beside an older column.
 	 */
-	private boolean isLocalBeside(Table.Column column, TypedText instant) {
-		if (column.type().kind() != Kind.TIMESTAMP || !this.context.isQueryOrWrite()
-				|| this.context.slots().isInUtc()) {
+	private boolean isLocal(TypedText instant, boolean hasForm) {
+		if (this.subject == null || !this.subject.is(Kind.TIMESTAMP) || !hasForm && this.subject.column() == null
+				|| !this.context.isQueryOrWrite() || this.context.slots().isInUtc()) {
 			return false;
-		}
-		if (instant.instant() == null) {
-			Difference.INSTANT_WITHOUT_ZONE.appliesTo(column.fullName());
 		}
 		// the local time of the first or last day may have no year of four digits
 		return instant.instant() != null && !instant.text().startsWith("9999") && !instant.text().startsWith("0000");

@@ -13,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 
 /**
  * Converts between the forms of times.
@@ -55,16 +56,17 @@ public final class TimeSql {
 	}
 
 	/**
-	 * Return a text that a query has put together or taken from JSON in UTC, and any
-	 * other value as it is. Other calculated texts count as UTC already, because those of
-	 * SQLite's time functions and of the dialect for Hibernate are.
+	 * Return a calculated text without an offset in UTC, and any other value as it is.
+	 * The texts of SQLite's time functions are in UTC already, and so are those that the
+	 * dialect for Hibernate has put into {@code trim}.
 	 */
 	public static Value ofText(Context context, Value value) {
 		Expression node = (value.origin().node() != null) ? value.origin().node().bare() : null;
-		boolean isJoined = node instanceof Expression.Binary binary && binary.operator().equals("||")
-				|| node instanceof Expression.Call call && call.name().equals("CONCAT");
-		boolean isLocal = (isJoined || value.is(Form.JSON_PART)) && !context.isDefinition() && !value.origin()
-			.hasPart((part) -> part instanceof Expression.Call inner && SqliteTimeFunctions.has(inner.name()));
+		boolean isLocal = (value.is(Kind.TEXT) && value.column() == null || value.is(Form.JSON_PART))
+				&& !context.isDefinition()
+				&& !value.origin()
+					.hasPart((part) -> part instanceof Expression.Call inner && SqliteTimeFunctions.has(inner.name()))
+				&& !(node instanceof Expression.Call call && call.name().equals("TRIM") && GeneratedSql.isRunning());
 		return isLocal ? value.withSql(context.backend().toUtc(value.sql())) : value;
 	}
 

@@ -85,6 +85,7 @@ public final class Assignments {
 		}
 		Value given = Value.of(parameter.place().text(), Kind.UNKNOWN)
 			.knownAs(new Value.Known(parameter.number(), null));
+		this.context.timeRules().note(given, column);
 		String sql = this.context.slots()
 			.add(new Slot(parameter.number(), conversion(column), needsValue(column) ? column.fullName() : null));
 		this.spellings.note(column, given, sql);
@@ -106,6 +107,7 @@ public final class Assignments {
 			ArrayValues.refuse(value, "A view or an unknown column that is given");
 			return DecimalSql.loose(this.context, value);
 		}
+		this.context.timeRules().note(value, column);
 		if (value.known() != null && PaddedTexts.isPadded(column)) {
 			notePadding(column, value.known().literal());
 		}

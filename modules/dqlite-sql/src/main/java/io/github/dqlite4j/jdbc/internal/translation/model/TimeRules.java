@@ -1,0 +1,99 @@
+package io.github.dqlite4j.jdbc.internal.translation.model;
+
+import java.util.Arrays;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
+
+/**
+ * Finds the {@link TimeRule} of each value in a statement. A column has its own, which
+ * also holds for a parameter that is stored in it or compared with it. Any other value
+ * follows the tables of the statement.
+ * <p>
+ * The rule is thus a part of the translation, which the node refuses once the schema has
+ * changed. So a running application follows a conversion with its next statement.
+ */
+public final class TimeRules {
+
+	private final TimeRule[] parameters;
+
+	private TimeRule tables = TimeRule.NONE;
+
+	TimeRules(int parameters) {
+		this.parameters = new TimeRule[parameters];
+		Arrays.fill(this.parameters, TimeRule.NONE);
+	}
+
+	/**
+	 * Note a table of the statement.
+	 * @return that table
+	 */
+	public @Nullable Table note(@Nullable Table table) {
+		if (table != null) {
+			this.tables = this.tables.and(TimeRule.of(table));
+		}
+		return table;
+	}
+
+	/**
+	 * Note that a value is stored in a column, or compared with it.
+	 */
+	public void note(Value value, Table.Column column) {
+		int number = (value.known() != null) ? value.known().parameter() : 0;
+		if (number > 0 && number <= this.parameters.length) {
+			this.parameters[number - 1] = this.parameters[number - 1].and(TimeRule.of(column.type()));
+		}
+	}
+
+	/**
+	 * Note the operands of a comparison.
+	 */
+	public void note(List<Value> operands) {
+		for (Value operand : operands) {
+			Table.Column column = operand.column();
+			if (column != null) {
+				operands.forEach((other) -> note(other, column));
+			}
+		}
+	}
+
+	/**
+	 * Return the rule of a value, or that of the tables if there is none.
+	 */
+	public TimeRule of(@Nullable Value value) {
+		if (value != null && value.is(Kind.TIMESTAMP) && value.is(Form.SPELLED)) {
+			// SQLite's datetime() is in UTC
+			return TimeRule.OLDER;
+		}
+		return orOfTables(
+				(value != null && value.column() != null) ? TimeRule.of(value.column().type()) : TimeRule.NONE);
+	}
+
+	/**
+	 * Return the rule of each parameter.
+	 */
+	public List<TimeRule> ofParameters() {
+		return Arrays.stream(this.parameters).map(this::orOfTables).toList();
+	}
+
+	private TimeRule orOfTables(TimeRule rule) {
+		return (rule != TimeRule.NONE) ? rule : this.tables;
+	}
+
+	/**
+	 * Return the type to which a value is converted for a column, a cast or a
+	 * {@code coalesce}. A calculated time has the form of the columns around it.
+	 */
+	public SqlType target(SqlType type) {
+		boolean hasForm = this.tables == TimeRule.POSTGRESQL && type.kind().isTemporal() && type.kind() != Kind.DATE;
+		return hasForm ? type.withForm(StoredForm.TIME) : type;
+	}
+
+}
