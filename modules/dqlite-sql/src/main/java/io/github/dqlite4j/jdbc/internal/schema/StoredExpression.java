@@ -13,12 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Reference;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An expression in the schema, or a statement of a trigger. If the engine needs other SQL
@@ -201,11 +202,11 @@ public record StoredExpression(Place place, Place translation, @Nullable String 
 	private static List<Place> references(String sql) throws SQLException {
 		String start = "SELECT ";
 		List<Reference> ofExpression = Reference.in(start + sql);
-		int shift = (ofExpression != null) ? start.length() : 0;
-		List<Reference> all = (ofExpression != null) ? ofExpression : Reference.in(sql);
-		return Objects.requireNonNullElse(all, List.<Reference>of())
-			.stream()
-			.map((name) -> new Place(sql, name.place().start() - shift, name.place().end() - shift))
+		if (ofExpression == null) {
+			return Reference.renamableIn(sql);
+		}
+		return ofExpression.stream()
+			.map((name) -> new Place(sql, name.place().start() - start.length(), name.place().end() - start.length()))
 			.toList();
 	}
 

@@ -1,13 +1,17 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A name that stands for a value, and so means a column or a variable. In
@@ -18,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Reference(Place place, boolean labels) {
 
+	private static final List<String> BEFORE_TABLE = List.of("INTO", "UPDATE", "FROM", "JOIN");
+
 	/**
 	 * Return the references of a statement in their order, or {@code null} if it is not
 	 * read in full.
@@ -27,6 +33,36 @@ public record Reference(Place place, boolean labels) {
 		Map<Integer, Reference> byStart = cursor.collectReferences();
 		return (new StatementParser(cursor).whole() instanceof Statement.Unknown) ? null
 				: List.copyOf(byStart.values());
+	}
+
+	/**
+	 * Return the references of a statement, the tables that it names behind a keyword,
+	 * and the columns that it writes, in their order.
+	 */
+	public static List<Place> renamableIn(String sql) throws SQLException {
+		List<Place> values = Objects.requireNonNullElse(in(sql), List.<Reference>of())
+			.stream()
+			.map(Reference::place)
+			.toList();
+		Place listed = (StatementParser.read(sql).tree() instanceof Statement.Insert insert && insert.query() != null)
+				? insert.names() : null;
+		List<Place> names = new ArrayList<>(values);
+		List<SqlToken> tokens = SqlTokens.all(sql);
+		for (int i = 1; i < tokens.size(); i++) {
+			SqlToken token = tokens.get(i);
+			boolean named = BEFORE_TABLE.stream().anyMatch(tokens.get(i - 1)::is) || covers(listed, token)
+					|| i + 1 < tokens.size() && (tokens.get(i + 1).is('=') || tokens.get(i + 1).is('.'));
+			if (named && (token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.QUOTED_NAME)
+					&& values.stream().noneMatch((value) -> covers(value, token))) {
+				names.add(new Place(sql, token.start(), token.end()));
+			}
+		}
+		names.sort(Comparator.comparingInt(Place::start));
+		return names;
+	}
+
+	private static boolean covers(@Nullable Place place, SqlToken token) {
+		return place != null && token.start() >= place.start() && token.end() <= place.end();
 	}
 
 	/**

@@ -218,9 +218,8 @@ final class RaisingTrigger {
 			String variable = variable(token.text());
 			SystemValue system = SystemValue.named(token.text().toUpperCase(Locale.ROOT),
 					i + 1 < tokens.size() && tokens.get(i + 1).is('('));
-			if (system != null) {
-				throw refused(sql,
-						"a trigger has neither the clock of the statement nor a user: check that in the application");
+			if (system != null && !system.isClock()) {
+				throw refused(sql, "a trigger has no user and makes no UUID: check that in the application");
 			}
 			if (variable != null) {
 				text.put(new Place(sql, token.start(), token.end()), Quoting.literal(variable));

@@ -131,8 +131,8 @@ public final class Triggers {
 		if (TimeTrigger.of(trigger) != null) {
 			// that of ON UPDATE, whose name a renamed table may still have
 			Place tail = trigger.action().part(trigger.events().place().start(), trigger.action().end());
-			return (session) -> session.executeStored(
-					List.of(CREATE + " " + Quoting.name(new StoredSchema(session).freeName(name)) + " " + tail.text()));
+			return (session) -> storeTime(session,
+					CREATE + " " + Quoting.name(new StoredSchema(session).freeName(name)) + " " + tail.text());
 		}
 		if (trigger.call() == null) {
 			boolean locks = SqlParser.hasLock(trigger.action().text());
@@ -236,7 +236,15 @@ public final class Triggers {
 			typeOf(table, column, trigger);
 		}
 		String name = new StoredSchema(this.session).freeName(table + "." + trigger.origin());
-		this.session.executeStored(List.of(trigger.definition(name, table, setting.clock().portable(type))));
+		storeTime(this.session, trigger.definition(name, table, setting.clock().portable(type)));
+	}
+
+	/**
+	 * Plain SQLite has only the zone and the clock of its own process. Our engine has
+	 * those of the connection that writes.
+	 */
+	private static void storeTime(SchemaSession session, String portable) throws SQLException {
+		session.executeStored(List.of(session.allHaveForms() ? session.translate(portable) : portable));
 	}
 
 	private @Nullable CatalogType typeOf(String table, String column, TimeTrigger trigger) throws SQLException {

@@ -136,7 +136,7 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	}
 
 	public boolean isTrigger() {
-		return this.use == Use.TRIGGER && !this.keepsSqliteRules;
+		return this.part == Part.TRIGGER;
 	}
 
 	/**

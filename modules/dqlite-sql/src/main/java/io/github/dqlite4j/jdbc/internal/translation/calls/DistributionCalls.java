@@ -87,15 +87,13 @@ record DistributionCalls(Context context, Expression.Call call, List<Value> argu
 
 	/**
 	 * The driver translates a view anew for each statement. Its stored form must compile
-	 * in any SQLite, where it fails instead of giving other digits. A trigger only fails
-	 * when it runs, so an applied script can still create it.
+	 * in any SQLite, where it fails instead of giving other digits.
 	 */
 	private String withoutFunctions() throws SQLException {
 		Target.Use use = this.context.target().use();
 		if (use == Target.Use.VIEW || use == Target.Use.TRIGGER) {
-			String remedy = (use == Target.Use.TRIGGER) ? "Use it in a statement, not in a trigger"
-					: "Read this view in a statement that it translates, "
-							+ "and create the view again after renaming its tables or columns";
+			String remedy = "Read this view in a statement that it translates, "
+					+ "and create the view again after renaming its tables or columns";
 			String failure = this.context.backend()
 				.failure(SqlState.NOT_SUPPORTED, "Only the driver calculates " + name() + ". " + remedy);
 			return aggregate("max", "iif((" + this.arguments.get(0).sql() + ") ISNULL, NULL, " + failure + ")");

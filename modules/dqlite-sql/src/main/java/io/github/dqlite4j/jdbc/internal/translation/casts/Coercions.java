@@ -19,7 +19,6 @@ import io.github.dqlite4j.jdbc.internal.schema.StoredRounding;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.translation.backend.TimeForm;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
@@ -201,15 +200,6 @@ public final class Coercions {
 		// the clock has no more digits
 		int digits = (declared < 0 && hasForm && !value.is(Form.NOW) && !value.isClock()) ? StoredValues.MICROSECONDS
 				: declared;
-		boolean shifts = value.kind().isTemporal() && value.is(Kind.INSTANT) != (type.kind() == Kind.INSTANT)
-				|| context.isTrigger() && !value.is(Kind.INSTANT) && value.origin()
-					.hasPart((part) -> part instanceof Expression.Literal word && word.value().equals("now"));
-		if (context.isTrigger() && !casts && shifts && !value.is(Form.SPELLED) && !context.slots().isInUtc()) {
-			context.findings()
-				.doubt("A trigger can't convert between an instant and the local time of " + name + " outside of UTC",
-						new Place("", 0, 0),
-						"declare TIMESTAMP WITH TIME ZONE, or set the time in a trigger function: NEW.column := now()");
-		}
 		if (type.kind() == Kind.INSTANT) {
 			String utc = TimeSql.utc(context, value);
 			return (value.is(Form.NOW) && digits < 0) ? utc : converted(context, utc, type, digits, name);

@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
-import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
@@ -28,7 +27,6 @@ import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonKeys;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
-import io.github.dqlite4j.jdbc.internal.translation.model.NamedLocks;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
@@ -37,7 +35,6 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.IndexedExpressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WholeRow;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WritableView;
-import io.github.dqlite4j.jdbc.internal.translation.statements.StatementTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -87,7 +84,7 @@ record DependentObjects(Catalog catalog, StoredSql stored) {
 		}
 		new DefinitionCheck(this.catalog).check(parsed.tree());
 		if (parsed.tree() instanceof Definition.Trigger trigger) {
-			return trigger(sql, trigger);
+			return new TriggerStatements(this.catalog, this.stored).definition(sql, trigger);
 		}
 		if (parsed.tree() instanceof Statement.Derived view && sql.startsWith(WrittenView.WRITABLE)) {
 			return WritableView.definition(this.catalog, sql, view);
@@ -145,49 +142,6 @@ record DependentObjects(Catalog catalog, StoredSql stored) {
 		}
 		if (!index.unique()) {
 			this.stored.forgetDoubt();
-		}
-	}
-
-	private String trigger(String sql, Definition.Trigger trigger) throws SQLException {
-		Splice text = new Splice(new Place(sql, 0, sql.length()));
-		RowType row = WritableView.row(this.catalog, this.catalog.table(null, trigger.table().text()));
-		Scope scope = new Scope(Namespace.of(row, "new", "old"));
-		Expression when = trigger.when();
-		if (when != null) {
-			Context context = this.stored.context(Use.TRIGGER);
-			text.put(when, this.stored.condition(context, when.place(), scope));
-			requireNamedLocks(context.locks(), when.place());
-		}
-		for (Place part : trigger.statements()) {
-			Context context = this.stored.context(Use.TRIGGER);
-			Parsed<Statement> parsed = DialectRewriter.statement(part.text(), this.catalog);
-			Splice translated = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
-			if (StoredSql.isForeign(part.text(), parsed.sql())) {
-				new StatementTranslator(context, translated, scope).translate(parsed.tree());
-				text.put(part, StoredSql.checked(context, translated.text()));
-				this.stored.note(context, part);
-			}
-			else {
-				boolean needed = this.stored.check(context, part,
-						() -> new StatementTranslator(context, translated, scope).translate(parsed.tree()));
-				if (needed || context.findings().firstDoubt() == null) {
-					text.put(part, StoredSql.checked(context, translated.text()));
-				}
-			}
-			requireNamedLocks(context.locks(), part);
-		}
-		return text.text();
-	}
-
-	/**
-	 * A trigger can't ask for the whole lock, and reads a view as it is stored.
-	 */
-	private static void requireNamedLocks(NamedLocks locks, Place part) throws SQLException {
-		if (locks.needsWhole() || locks.hasAnyInView()
-				|| locks.replacedClauses() != SqlParser.lockingClauses(part.text())) {
-			throw Unsupported.of(
-					"A lock whose rows or key a trigger can't tell, as in " + Place.shown(part.text()) + ",",
-					"In the trigger, lock the rows of a table by a plain query, or give an advisory lock a number or hashtext(text)");
 		}
 	}
 

@@ -131,7 +131,7 @@ public final class Context {
 	 * connections of all kinds. The calls do nothing on those with the whole lock.
 	 */
 	public boolean namesLocks() {
-		return this.target.rowLocks() || this.target.use() == Target.Use.TRIGGER && !this.locks.isInView();
+		return this.target.rowLocks() || this.target.isTrigger() && !this.locks.isInView();
 	}
 
 	public RangeChecks ranges() {

@@ -51,7 +51,8 @@ record AdvisoryLocks(Context context, Expressions expressions) {
 			return null;
 		}
 		Target.Use use = this.context.target().use();
-		if (this.context.isDefinition() && use != Target.Use.VIEW && use != Target.Use.TRIGGER) {
+		if (this.context.isInSchema() && !this.context.isTrigger() && use != Target.Use.VIEW
+				&& use != Target.Use.TRIGGER) {
 			throw Unsupported.of("An advisory lock in a table or an index", "Take it in a trigger");
 		}
 		this.context.locks().noteAdvisoryLock();

@@ -3,6 +3,8 @@ package io.github.dqlite4j.jdbc.internal.translation.queries;
 import java.sql.SQLException;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
@@ -17,8 +19,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the number of LIMIT or OFFSET. SQLite ignores a negative one, so
@@ -56,9 +56,6 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 		Value count = new Expressions(this.context, scope).of(this.term);
 
 		if (this.context.isDefinition()) {
-			if (this.context.isTrigger() && mayBeNegative()) {
-				Difference.STORED_LIMIT.appliesTo("A calculated LIMIT or OFFSET");
-			}
 			return DecimalSql.number(this.context, count);
 		}
 		boolean rounds = count.is(Kind.DOUBLE) || count.is(Kind.DECIMAL);
@@ -70,13 +67,6 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 		Value.Known known = count.known();
 		boolean mayBeNull = count.is(Kind.NULL) || known == null || known.parameter() > 0 && !count.is(Kind.INTEGER);
 		return (hidden || mayBeNull) ? "coalesce(" + sql + ", -1)" : sql;
-	}
-
-	private boolean mayBeNegative() {
-		Expression bare = this.term.bare();
-		List<Expression> floors = (bare instanceof Expression.Call call && call.name().matches("GREATEST|MAX"))
-				? call.arguments() : List.of(bare);
-		return !asksForAllRows() && floors.stream().noneMatch(Expression.Literal.class::isInstance);
 	}
 
 	private String checked(Value count, String sql, @Nullable Long ofNull) throws SQLException {

@@ -33,7 +33,6 @@ import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.EarlierCtes;
-import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
 import io.github.dqlite4j.jdbc.internal.translation.model.MaterializedCte;
 import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
@@ -324,7 +323,6 @@ public final class Sources {
 			return Relation.UNKNOWN;
 		}
 		this.context.descend(LEVELS_OF_A_VIEW);
-		int wideDecimals = this.context.findings().count(Feature.WIDE_DECIMAL);
 		this.context.locks().setInView(true);
 		TranslatedQuery rows = TranslatedQuery.of(this.context, view.query(),
 				scope.ofView(source.name(), WrittenView.isMarked(view)));
@@ -344,8 +342,8 @@ public final class Sources {
 				.requireWhole("A condition, join or LIMIT on the view " + source.name() + ", which locks all its rows");
 		}
 		if (this.context.isStored()) {
-			if (!this.context.target().runsOnWrites()
-					|| this.context.findings().count(Feature.WIDE_DECIMAL) == wideDecimals) {
+			if (!this.context.isTrigger() && !this.context.target().runsOnWrites()
+					|| !calculatesWithWide(view.query())) {
 				return rows.relation().columns().stream().anyMatch((column) -> column.value().isWide())
 						? rows.relation().named(view.columns())
 						: numbers(rows.relation(), Set.of()).named(view.columns());
@@ -365,6 +363,21 @@ public final class Sources {
 					"(" + sql + ")" + ((source.alias() == null) ? " AS " + Quoting.identifier(source.name()) : ""));
 		}
 		return rows.relation().named(view.columns());
+	}
+
+	/**
+	 * Return whether the query of a view does more with a wide decimal than select it.
+	 */
+	private boolean calculatesWithWide(Query query) {
+		Analysis analysis = this.context.analysis();
+		boolean plain = query.parts().size() == 1 && query.order().isEmpty() && !query.comparesRows();
+		List<Query.Item> items = (plain && query.parts().getFirst() instanceof Query.Select select) ? select.items()
+				: List.of();
+		return analysis.expressions()
+			.stream()
+			.anyMatch((each) -> each instanceof Expression.Name && each.place().sql().equals(query.place().sql())
+					&& analysis.of(each).type().isWide()
+					&& items.stream().noneMatch((item) -> item.expression() == each));
 	}
 
 	/**

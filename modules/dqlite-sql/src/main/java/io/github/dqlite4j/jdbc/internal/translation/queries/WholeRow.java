@@ -24,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.NullOrder;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -76,8 +77,8 @@ public final class WholeRow {
 	 */
 	static @Nullable WholeRow of(Context context, Scope scope, Expression expression) {
 		if (!(expression.bare() instanceof Expression.Name name)
-				|| context.analysis().binding(name) != Binding.Unresolved.WHOLE_ROW
-				|| context.target().runsOnWrites()) {
+				|| context.analysis().binding(name) != Binding.Unresolved.WHOLE_ROW || context.target().runsOnWrites()
+				|| context.target().part() != Target.Part.NONE) {
 			return null;
 		}
 		FromItem table = scope.names().table(Objects.requireNonNullElse(name.qualifier(), name.name()));

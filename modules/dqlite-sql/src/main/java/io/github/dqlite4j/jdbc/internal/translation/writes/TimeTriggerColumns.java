@@ -30,25 +30,28 @@ import org.jspecify.annotations.Nullable;
  * If a trigger sets {@code made} to {@code now()}, {@code UPDATE d SET n = 1} becomes
  * {@code UPDATE d SET n = 1, `made` = dqlite_convert(dqlite_now(), …)}.
  */
-final class TimeTriggerColumns {
+public final class TimeTriggerColumns {
 
 	private final Context context;
 
 	private final @Nullable Table table;
 
-	TimeTriggerColumns(Context context, @Nullable Table table) {
+	public TimeTriggerColumns(Context context, @Nullable Table table) {
 		this.context = context;
-		// the stored triggers serve the writes of other triggers
-		this.table = context.isTrigger() ? null : table;
+		this.table = table;
 	}
 
 	private List<TimeTrigger> triggers(boolean onInsert) {
-		return (this.table != null)
+		// the stored triggers serve the writes of other triggers
+		return (this.table != null && !this.context.isTrigger())
 				? this.table.timeTriggers().stream().filter((trigger) -> trigger.onInsert() == onInsert).toList()
 				: List.of();
 	}
 
-	private String time(TimeTrigger trigger) throws SQLException {
+	/**
+	 * Return the SQL of the value that a trigger gives its column.
+	 */
+	public String time(TimeTrigger trigger) throws SQLException {
 		Expression expression = Objects
 			.requireNonNull(StatementParser.expression(DialectRewriter.expression(trigger.time())));
 		Assignments assignments = new Assignments(this.context, this.table);
