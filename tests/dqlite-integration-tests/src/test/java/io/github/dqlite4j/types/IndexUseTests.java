@@ -53,7 +53,7 @@ class IndexUseTests {
 			"ab😀", "Émile", "émile", "İlse", "ilse", "MIKE", "");
 
 	private static final List<String> INDEXES = List.of("name", "lower(email)", "upper(name)", "total", "made", "seen",
-			"mood", "shop, total desc", "(made::date)", "(cast(seen as date))", "((doc ->> 'n')::int)",
+			"mood", "shop, total desc", "(made::date)", "(((seen at time zone 'UTC')::date))", "((doc ->> 'n')::int)",
 			"((doc ->> 'n')::numeric)", "(doc ->> 's')", "lower(doc ->> 's')", "coalesce(made, '9999-12-31')");
 
 	/**
@@ -100,7 +100,6 @@ class IndexUseTests {
 			select id from t where lower(email) between 'a' and 'éz' order by lower(email), id
 			made::date = ?[date 2024-03-01]
 			cast(made as date) between '2024-03-02' and ?[date 2024-03-03]
-			date(seen) = ?[date 2024-03-02]
 			(doc ->> 'n')::int = ?[long 3]
 			(doc ->> 'n')::int in (select o.id from t o where o.id = 2)
 			(doc ->> 'n')::numeric > 17.5
@@ -116,6 +115,22 @@ class IndexUseTests {
 			select * from v join t o on o.id = v.id where n = 3
 			select w.* from w where address like 'ab%' order by +number
 			select * from (select lower(email) as mail from t) d where mail = 'mike'
+			""";
+
+	/**
+	 * Today no index can have the zone of the session.
+	 */
+	private static final String OF_RELEASED = "date(seen) = ?[date 2024-03-02]";
+
+	private static final String OF_TRANSLATED = """
+			(seen at time zone 'UTC')::date = ?[date 2024-03-02]
+			select id from t order by lower(email) desc, id limit 3
+			select id from t where lower(email) > 'b' order by lower(email), id limit 3
+			select id from t order by doc ->> 's', id limit 3
+			select id from t order by made::date, id limit 3
+			select t.id from t o join t on lower(t.email) = lower(o.name) where o.id = 12 order by +t.id
+			select t.id from t o join t on lower(t.email) = o.name where o.id = 13 order by +t.id
+			select t.id from t o join t on t.doc ->> 's' = o.doc ->> 's' where o.id = 2 order by +t.id
 			""";
 
 	private static final String BY_SORT_KEY = """
@@ -150,9 +165,9 @@ class IndexUseTests {
 						.formatted(i + 1, TEXTS.get(i % TEXTS.size()), DECIMALS.get(i), TIMES.get(i % TIMES.size()),
 								List.of("glad", "sad", "ok").get(i % 3)))
 			.collect(Collectors.joining(", "));
-		for (String database : List.of("bare", "indexed", "released")) {
-			Sql.execute(url + database, TABLES, SqlParser.verbatim("insert into t values " + rows),
-					"insert into t (id) values (99)");
+		for (String database : List.of("bare", "indexed", "releasedbare", "released")) {
+			Sql.execute(url + database + (database.startsWith("released") ? "?unicodeOrder=false" : ""), TABLES,
+					SqlParser.verbatim("insert into t values " + rows), "insert into t (id) values (99)");
 		}
 		for (int i = 0; i < INDEXES.size(); i++) {
 			Sql.execute(url + "indexed", "create index i" + i + " on t (" + INDEXES.get(i) + ")");
@@ -169,10 +184,12 @@ class IndexUseTests {
 			.toList();
 		String many = "made = " + String.join(" or made = ", times.subList(0, 50)) + "\nmade in ("
 				+ String.join(", ", times) + ")\n";
-		try (Connection bare = DriverManager.getConnection(url + "bare");
+		try (Connection bare = DriverManager
+			.getConnection(url + (database.equals("released") ? "releasedbare" : "bare"));
 				Connection indexed = DriverManager.getConnection(url + database)) {
 			List<String> faults = faults(bare, indexed, QUERIES + many);
 			indexed.setAutoCommit(false);
+			faults.addAll(faults(bare, indexed, database.equals("released") ? OF_RELEASED : OF_TRANSLATED));
 			if (database.equals("released")) {
 				AnswerTests.run(indexed, "reindex");
 			}
@@ -212,6 +229,15 @@ class IndexUseTests {
 			(doc ->> 'n')::float        | in (1, 2.5)
 			(doc ->> 'n')::numeric(9,1) | = 3
 			(doc ->> 'ok')::boolean     | = true
+			lower(trim(name))           | in ('émile', 'mike')
+			id / 4.0                    | > 4.1
+			total * shop                | = 25
+			total + 1                   | in (13.5, 1)
+			made + interval '1 day'     | < '2024-03-02 09:30'
+			made::time                  | = '10:00'
+			name ~ '^\\w+$'            | = true
+			md5(name)                   | = md5(?[text ab])
+			coalesce(total, 0)          | between 9 and 10
 			(doc ->> 'ref')::uuid       | = ?[uuid 0a000000-0000-4000-8000-000000000001]
 			(doc ->> 'ref')::uuid       | in ('0A000000-0000-4000-8000-000000000001')
 			""")
@@ -226,7 +252,26 @@ class IndexUseTests {
 			AnswerTests.run(connection, "create index probe on t ((" + key + "))");
 			assertThat(AnswerTests.run(connection, query)).isNotEmpty().isEqualTo(rows);
 			assertThat(AnswerTests.run(connection, "explain query plan " + query))
-				.contains("SEARCH t USING INDEX probe");
+				.containsPattern("SEARCH t USING (COVERING )?INDEX probe");
+			connection.rollback();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "mood > 'sad'", "lower(name) = 'émile' and shop = 1", "name ilike 'é%'", "total > 0",
+			"total > 12.5 or shop = 1", "made > '2024-03-01 10:00'", "seen < '2024-03-02'", "name ~ '^\\w+$'",
+			"doc ->> 's' = 'ab'", "(doc ->> 'n')::int > 3", "id * shop > 3", "name like 'a%'",
+			"mood in ('ok', 'sad')" })
+	void aQueryWithTheConditionOfAPartialIndexUsesIt(String condition) throws SQLException {
+		AnswerTests.enterZone("@Europe/Berlin");
+		try (Connection connection = DriverManager.getConnection(url + "bare")) {
+			connection.setAutoCommit(false);
+			String query = "select id from t o where (" + condition
+					+ ") and o.email in ('émile', 'ab', 'Abd') order by +id";
+			String rows = AnswerTests.run(connection, query);
+			AnswerTests.run(connection, "create index probe on t (email) where " + condition);
+			assertThat(AnswerTests.run(connection, query)).isNotEmpty().isEqualTo(rows);
+			assertThat(AnswerTests.run(connection, "explain " + query)).contains("INDEX probe (email=?)");
 			connection.rollback();
 		}
 	}

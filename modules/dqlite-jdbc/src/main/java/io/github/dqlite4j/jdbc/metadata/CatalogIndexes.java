@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.internal.catalog.MetadataQueries;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
+import io.github.dqlite4j.jdbc.internal.schema.WrittenIndex;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the indexes of tables, including those of constraints, which have the name of
@@ -39,11 +41,13 @@ public final class CatalogIndexes {
 		CatalogRows rows = new CatalogRows("TABLE_CAT", "TABLE_SCHEM", "TABLE_NAME", "NON_UNIQUE", "INDEX_QUALIFIER",
 				"INDEX_NAME", "TYPE", "ORDINAL_POSITION", "COLUMN_NAME", "ASC_OR_DESC", "CARDINALITY", "PAGES",
 				"FILTER_CONDITION");
-		indexes.values().forEach((terms) -> add(rows, terms));
+		for (List<Term> terms : indexes.values()) {
+			add(rows, terms);
+		}
 		return rows.toResultSet(connection, "NON_UNIQUE", "INDEX_NAME", "ORDINAL_POSITION");
 	}
 
-	private static void add(CatalogRows rows, List<Term> terms) {
+	private static void add(CatalogRows rows, List<Term> terms) throws SQLException {
 		Term first = terms.get(0);
 		String name = first.index();
 		List<String> columns = new ArrayList<>();
@@ -72,8 +76,8 @@ public final class CatalogIndexes {
 	 * COLLATE}, {@code ASC} and {@code DESC}
 	 * @return the condition of a partial index, or {@code null}
 	 */
-	private static @Nullable String readDeclaration(String sql, List<String> terms) {
-		Statement.Index index = Statement.Index.parse(sql);
+	private static @Nullable String readDeclaration(String sql, List<String> terms) throws SQLException {
+		Statement.Index index = Statement.Index.parse(WrittenIndex.of(sql));
 		index.list().forEach((term) -> terms.add(term.value().place().text()));
 		return (index.where() != null) ? index.where().place().text() : null;
 	}

@@ -1,13 +1,16 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An expression. Operators and the names of functions are in upper case.
@@ -60,6 +63,26 @@ public sealed interface Expression permits Expression.Literal, Expression.Parame
 			all.addAll(operands(all.get(i)));
 		}
 		return all;
+	}
+
+	/**
+	 * Return the tests that AND or OR connects, in their order; otherwise this
+	 * expression.
+	 */
+	default List<Expression> connectedBy(String operator) {
+		List<Expression> tests = new ArrayList<>();
+		Deque<Expression> open = new ArrayDeque<>(List.of(this));
+		while (!open.isEmpty()) {
+			Expression next = open.pop();
+			if (next.bare() instanceof Binary both && both.operator.equals(operator)) {
+				open.push(both.right);
+				open.push(both.left);
+			}
+			else {
+				tests.add(next);
+			}
+		}
+		return tests;
 	}
 
 	/**

@@ -1,29 +1,27 @@
 package io.github.dqlite4j.jdbc.internal.definitions.indexes;
 
 import java.sql.SQLException;
-import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.github.dqlite4j.internal.catalog.SchemaObject;
-import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
-import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
-import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.ddl.IndexDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs CREATE INDEX. Names of indexes belong to the database here, and to a table in
@@ -78,38 +76,7 @@ public final class CreateIndex {
 	}
 
 	public static SchemaChange plan(Statement.Index tree, String sql) throws SQLException {
-		CreateIndex index = new CreateIndex(tree, sql);
-		if (tree.unique() && tree.terms()
-			.stream()
-			.anyMatch((term) -> term.bare() instanceof Expression.Call call
-					&& Set.of("LOWER", "UPPER").contains(call.name()))) {
-			return index::createIgnoringCase;
-		}
-		return index::create;
-	}
-
-	/**
-	 * The index only knows the case of ASCII letters, and a query knows all.
-	 */
-	private void createIgnoringCase(SchemaSession session) throws SQLException {
-		StoredSchema catalog = new StoredSchema(session);
-		StoredTable filled = catalog.find(new ObjectName("", this.table));
-		List<List<String>> repeated = List.of();
-		if (filled != null && catalog.hasRows(filled.object())
-				&& !(this.conditional && catalog.named(new ObjectName("", this.name)) != null)) {
-			List<String> key = this.terms.stream().map((term) -> "(" + term.value(true) + ")").toList();
-			repeated = session.query("SELECT 1 FROM " + filled.qualified() + " "
-					+ this.index.written().condition().text() + " GROUP BY " + String.join(", ", key) + " HAVING "
-					+ key.stream().map((term) -> "count" + term + " > 1").collect(Collectors.joining(" AND "))
-					+ " LIMIT 1");
-		}
-		create(session);
-		if (!repeated.isEmpty()) {
-			String message = "Rows of " + this.table
-					+ " differ only in the case of letters beyond ASCII, which the unique index " + this.name
-					+ " forbids. Change or delete them";
-			throw new SQLIntegrityConstraintViolationException(message, SqlState.UNIQUE_VIOLATION);
-		}
+		return new CreateIndex(tree, sql)::create;
 	}
 
 	private void create(SchemaSession session) throws SQLException {
@@ -118,23 +85,31 @@ public final class CreateIndex {
 			createAsWritten(session);
 		}
 		StoredSchema catalog = new StoredSchema(session);
-		StoredTable indexed = catalog.find(new ObjectName("", this.table));
-		if (indexed != null && indexed.object().isPlainTable()) {
-			PlatformDependence.warnOf(this.index, indexed.definition());
-		}
-		SortIndexes.align(catalog, indexed);
+		SortIndexes.align(catalog, new ObjectName("", this.table));
 	}
 
 	private void createAsWritten(SchemaSession session) throws SQLException {
 		String stored = this.name.isEmpty() ? new StoredSchema(session).freeName(generatedName()) : storedName(session);
 		if (!this.foreign && stored.equals(this.name)) {
-			session.executeWithoutRules(markedSql());
+			execute(markedSql(), session);
 			return;
 		}
-		session.executeWithoutRules("CREATE " + (this.unique ? "UNIQUE " : "") + "INDEX "
-				+ (this.conditional ? "IF NOT EXISTS " : "") + Quoting.name(stored) + mark() + " ON "
-				+ Quoting.name(this.table) + ((this.unique || ORDERED_METHODS.contains(this.index.written().method()))
-						? orderedBody() : emptyBody(session)));
+		execute("CREATE " + (this.unique ? "UNIQUE " : "") + "INDEX " + (this.conditional ? "IF NOT EXISTS " : "")
+				+ Quoting.name(stored) + mark() + " ON " + Quoting.name(this.table)
+				+ ((this.unique || ORDERED_METHODS.contains(this.index.written().method())) ? orderedBody()
+						: emptyBody(session)),
+				session);
+	}
+
+	/**
+	 * During an upgrade, an index that changes no answer does without our functions. A
+	 * unique one that needs them is refused.
+	 */
+	private void execute(String definition, SchemaSession session) throws SQLException {
+		SqlTokens tokens = new SqlTokens(definition);
+		tokens.next();
+		session.executeWithoutRules((this.unique || session.allHaveForms()) ? definition
+				: IndexDefinition.PLAIN + definition.substring(tokens.start()));
 	}
 
 	/**

@@ -1,37 +1,28 @@
 package io.github.dqlite4j.jdbc.internal.translation.ddl;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
-import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
-import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
-import io.github.dqlite4j.jdbc.internal.syntax.Term;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
-import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Use;
 import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
-import io.github.dqlite4j.jdbc.internal.translation.json.JsonKeys;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
-import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.queries.CountedRow;
-import io.github.dqlite4j.jdbc.internal.translation.queries.IndexedExpressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WholeRow;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WritableView;
@@ -52,10 +43,8 @@ record DependentObjects(Catalog catalog, StoredSql stored) {
 	static boolean needsTables(Parsed<Statement> parsed) {
 		Statement tree = parsed.tree();
 		return tree instanceof Definition.Trigger || parsed.sql().startsWith(WrittenView.WRITABLE)
-				|| tree instanceof Statement.Index index && (index.unique() || index.where() != null
-						|| index.terms().stream().anyMatch((term) -> IndexedExpressions.target(term) != null))
-				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index) && isForeign(parsed)
-				|| tree instanceof Statement.Derived && (WholeRow.mayOccurIn(parsed) || mayUseLabel(parsed));
+				|| tree instanceof Statement.Index || tree instanceof Statement.Derived
+						&& (isForeign(parsed) || WholeRow.mayOccurIn(parsed) || mayUseLabel(parsed));
 	}
 
 	/**
@@ -81,6 +70,9 @@ record DependentObjects(Catalog catalog, StoredSql stored) {
 		Parsed<Statement> parsed = StatementParser.read(sql);
 		if (!needsTables(parsed)) {
 			return sql;
+		}
+		if (parsed.tree() instanceof Statement.Index) {
+			return IndexDefinition.translate(sql, this.catalog, this.stored);
 		}
 		new DefinitionCheck(this.catalog).check(parsed.tree());
 		if (parsed.tree() instanceof Definition.Trigger trigger) {
@@ -108,41 +100,7 @@ record DependentObjects(Catalog catalog, StoredSql stored) {
 			text.put(view.query().place(),
 					WrittenView.of(view.query().place().text(), StoredSql.checked(context, portable)));
 		}
-		else if (respelled.tree() instanceof Statement.Index index) {
-			index(index, text);
-		}
 		return text.text();
-	}
-
-	/**
-	 * Only a unique index can change an answer.
-	 */
-	private void index(Statement.Index index, Splice text) throws SQLException {
-		Table table = this.catalog.table(null, index.table());
-		if (table == null) {
-			return;
-		}
-		List<Expression> calculated = new ArrayList<>();
-		for (Term term : index.list()) {
-			Table.Column column = term.isWholeColumn() ? table.column(term.name()) : null;
-			if (column == null) {
-				calculated.add(term.expression());
-			}
-			else if (index.unique()) {
-				ArrayValues.requireOneSpelling(Value.of(column));
-				this.stored.note(JsonKeys.put(text, term, table), term.expression().place());
-			}
-		}
-		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {
-			this.stored.noteBooleanAsText(part, table);
-			String cast = (index.unique() || part == index.where()) ? null
-					: IndexedExpressions.ofCast(part, StoredSql.scope(table));
-			text.put(part,
-					(cast != null) ? cast : this.stored.ofIndex(part, table, index.unique(), part == index.where()));
-		}
-		if (!index.unique()) {
-			this.stored.forgetDoubt();
-		}
 	}
 
 }

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -18,13 +20,13 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.EqualRange;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
 import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
 import io.github.dqlite4j.jdbc.internal.translation.model.Origin.Addition;
 import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the tests of one conjunction in WHERE, ON or HAVING conditions that an index can
@@ -186,7 +188,8 @@ public final class IndexConditions {
 		if (rows.is(Kind.DOUBLE) && rows.isIndexedColumn() && rows.indexed() == null) {
 			return and(rows, EqualRange.among(this.context, rows, items, MOST_RANGES), test);
 		}
-		if (items.size() > MOST_RANGES || rows.is(Form.DIGITS) && rows.column() != null && rows.indexed() == null) {
+		if (items.size() > MOST_RANGES || rows.is(Form.DIGITS) && rows.column() != null && rows.indexed() == null
+				|| rows.indexed() instanceof IndexKey key && key.fit() == IndexKey.Fit.COLLATED) {
 			return and(rows, new KeySets(this.context, rows).ofList(items), test);
 		}
 		List<String> ranges = new ArrayList<>();

@@ -139,6 +139,7 @@ final class KeyConditions {
 			case LOWER, UPPER -> !this.context.backend().hasTextFunctions() ? null : operator.equals("=")
 					? folded(key, Texts.text(this.context, value)) : foldedRange(key, operator, value);
 			case SAME -> key.ofJson() ? jsonPart(key, operator, value) : same(rows, key, operator, value);
+			case COLLATED -> collated(rows, key, operator, value);
 			case DAY, YEAR -> null;
 		};
 	}
@@ -151,6 +152,31 @@ final class KeyConditions {
 		String opposite = operator.equals("=") ? null
 				: this.bounds.get(List.of(key.sql(), operator.equals(">=") ? "<=" : ">="));
 		return ((opposite != null) ? opposite + " AND " : "") + range + " OR " + others;
+	}
+
+	/**
+	 * Decimals may be compared as numbers, and not by their collation.
+	 */
+	private @Nullable String collated(Value rows, IndexKey key, String operator, Value value) throws SQLException {
+		if (!rows.is(Form.DIGITS)) {
+			return besideColumn(rows, key, operator, value);
+		}
+		String text = KeySets.digits(this.context, value);
+		return (text != null) ? key.sql() + " " + operator + " (" + text + ") || ''" : null;
+	}
+
+	/**
+	 * The engine would convert an expression to the type of a column or cast beside it,
+	 * and so uses no index on it. The plus sign takes that type away.
+	 */
+	private @Nullable String besideColumn(Value rows, IndexKey key, String operator, Value value) {
+		Expression node = value.origin().node();
+		boolean alike = value.is(rows.kind()) && (rows.is(Kind.INTEGER) || rows.is(Kind.UUID)
+				|| rows.is(Kind.TEXT) && operator.equals("=") && !value.is(Form.JSON_PART));
+		return (alike && node != null && (value.column() != null || node.bare().castType() != null)
+				&& value.known() == null && !rows.origin().has(Trait.COLLATE) && !value.origin().has(Trait.COLLATE)
+				&& this.context.analysis().of(node).collation() == null)
+						? key.sql() + " " + operator + " +(" + value.sql() + ")" : null;
 	}
 
 	private @Nullable String digits(Value rows, IndexKey key, String operator, Value value) throws SQLException {
@@ -220,7 +246,10 @@ final class KeyConditions {
 	}
 
 	private @Nullable String same(Value rows, IndexKey key, String operator, Value given) throws SQLException {
-		if (key.isValue(rows) || !rows.isNumber() && !rows.is(Kind.UUID) && !rows.is(Kind.BOOLEAN)) {
+		if (key.isValue(rows)) {
+			return besideColumn(rows, key, operator, given);
+		}
+		if (!rows.isNumber() && !rows.is(Kind.UUID) && !rows.is(Kind.BOOLEAN)) {
 			return null;
 		}
 		Value value = rows.isNumber() ? SqlLiterals.unquoted(given) : given;

@@ -183,6 +183,10 @@ public final class KeySets {
 			return "SELECT " + SortKeys.ofDecimal("digits") + " FROM (SELECT DISTINCT " + digitsOfNumber(ITEM)
 					+ " AS digits FROM dqlite_items)";
 		}
+		if (index.fit() == Fit.COLLATED || index.fit() == Fit.SAME && !index.ofJson() && this.rows.is(Kind.TEXT)) {
+			// the concatenation makes a text without the type of its column
+			return "SELECT " + (this.rows.is(Form.DIGITS) ? digitsOfNumber(ITEM) : ITEM) + " || '' FROM dqlite_items";
+		}
 		if (index.ofJson()) {
 			return inJson(ITEM).stream()
 				.map((form) -> "SELECT +(" + form + ") FROM dqlite_items")

@@ -110,7 +110,8 @@ public final class PrefixRanges {
 					: Ranges.between(term, extreme("min", "first", folded, key),
 							extreme("max", "last", folded, key) + SpellingLookup.END);
 		}
-		String last = isAlphabetical(context, rows) ? alphabeticalEnd(prefix) : prefix + SpellingLookup.END;
+		String last = (isAlphabetical(context, rows) || key != null && key.fit() == IndexKey.Fit.COLLATED)
+				? alphabeticalEnd(prefix) : prefix + SpellingLookup.END;
 		if (lookup != null) {
 			return Ranges.between(term, prefix, orBytes(lookup, last));
 		}

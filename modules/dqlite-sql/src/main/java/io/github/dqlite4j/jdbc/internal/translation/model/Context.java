@@ -86,6 +86,10 @@ public final class Context {
 		this.origins = new Origins(this.analysis);
 	}
 
+	public Catalog catalog() {
+		return this.catalog;
+	}
+
 	public Target target() {
 		return this.target;
 	}

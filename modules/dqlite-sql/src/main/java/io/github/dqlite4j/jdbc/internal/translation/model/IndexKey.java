@@ -7,8 +7,8 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an index holds for a value. An index is calculated by the rules of SQLite, so that
- * is often not the value itself.
+ * What an index holds for a value. An older index is calculated by the rules of SQLite,
+ * so that is often not the value itself.
  *
  * @param sql the expression that the engine finds in the index
  * @param fit what it tells about the value
@@ -27,7 +27,8 @@ public record IndexKey(String sql, Fit fit, boolean sorts, Table.@Nullable Colum
 	 * Return this key as a column of a view.
 	 */
 	public IndexKey named(String name) {
-		return new IndexKey(name, this.fit, this.sorts && this.fit == Fit.SAME, this.column, this.ofJson);
+		return new IndexKey(name, this.fit, this.sorts && (this.fit == Fit.SAME || this.fit == Fit.COLLATED),
+				this.column, this.ofJson);
 	}
 
 	/**
@@ -52,6 +53,12 @@ public record IndexKey(String sql, Fit fit, boolean sorts, Table.@Nullable Colum
 
 		/** It is the value, unless the calculation of that fails. */
 		SAME,
+
+		/**
+		 * It is the value under a collation, which a search must name: a text in the
+		 * alphabetical order, or the digits of a decimal.
+		 */
+		COLLATED,
 
 		/** It is the {@linkplain SortKeys sort key} of a decimal. */
 		DIGITS,

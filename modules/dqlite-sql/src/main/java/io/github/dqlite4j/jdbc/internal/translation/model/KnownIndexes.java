@@ -1,13 +1,23 @@
 package io.github.dqlite4j.jdbc.internal.translation.model;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.TreeSet;
 
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.Term;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * The expressions on which the tables of a statement have indexes.
@@ -24,11 +34,43 @@ public final class KnownIndexes {
 
 	private final Set<String> calculations = new HashSet<>();
 
-	void add(Table table) {
-		this.tables.add(table);
-		table.indexes()
-			.stream()
-			.flatMap((index) -> Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())))
+	/**
+	 * The terms and conditions that have the rules of SQLite.
+	 */
+	private final List<Expression> untranslated = new ArrayList<>();
+
+	private final Set<String> columns = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+	private final Map<String, String> collations = new HashMap<>();
+
+	private final Set<String> tests = new HashSet<>();
+
+	void add(Table table) throws SQLException {
+		if (!this.tables.add(table)) {
+			return;
+		}
+		List<Expression> parts = new ArrayList<>();
+		for (Statement.Index index : table.indexes()) {
+			for (Term term : index.list()) {
+				if (term.column() == null) {
+					parts.add(term.expression());
+					Optional.ofNullable(term.collation())
+						.ifPresent((collation) -> this.collations.put(Table.signature(term.value()), collation.name()));
+				}
+			}
+			Expression where = index.where();
+			if (where != null) {
+				parts.add(where);
+				where.walk().forEach((test) -> this.tests.add(Table.signature(test)));
+			}
+		}
+		for (Expression part : parts) {
+			SqlTokens.all(part.place().text()).forEach((token) -> this.columns.add(token.name()));
+			if (StoredExpression.at(part.place()).original() == null) {
+				this.untranslated.add(part);
+			}
+		}
+		this.untranslated.stream()
 			.flatMap((term) -> term.walk().stream())
 			.filter(Expression::isArithmetic)
 			.map(Table::signature)
@@ -49,6 +91,43 @@ public final class KnownIndexes {
 				&& expression.place().end() - expression.place().start() < LONGEST_INDEXED;
 	}
 
+	/**
+	 * Return whether an expression is calculated only from columns that a term or a
+	 * condition uses.
+	 */
+	public boolean mayHaveColumnsOf(Expression expression) {
+		if (this.columns.isEmpty() || expression.place().end() - expression.place().start() >= LONGEST_INDEXED) {
+			return false;
+		}
+		List<Expression> parts = expression.walk();
+		return parts.stream().anyMatch(Expression.Name.class::isInstance)
+				&& parts.stream().allMatch((part) -> switch (part) {
+					case Expression.Name name ->
+						this.columns.contains(name.name()) || name.isWord("TRUE") || name.isWord("FALSE");
+					case Expression.In in -> in.query() == null;
+					case Expression.Parameter _, Expression.Subquery _ -> false;
+					default -> true;
+				});
+	}
+
+	/**
+	 * Return the collation that an index gives a term, or {@code null}.
+	 */
+	public @Nullable String collation(String term) {
+		return this.collations.get(Table.signature(term));
+	}
+
+	public boolean hasPartial() {
+		return !this.tests.isEmpty();
+	}
+
+	/**
+	 * Return whether SQL is the condition of a partial index, or a part of it.
+	 */
+	public boolean hasTest(String sql) {
+		return this.tests.contains(Table.signature(sql));
+	}
+
 	public boolean has(Expression expression) {
 		return mayHave(expression) && has(expression.place().text());
 	}
@@ -58,14 +137,11 @@ public final class KnownIndexes {
 	}
 
 	/**
-	 * Return whether SQL occurs in a term or in the condition of an index.
+	 * Return whether SQL occurs in an untranslated term or condition of an index.
 	 */
 	public boolean hasPart(String sql) {
 		String part = " " + Table.signature(sql) + " ";
-		return this.tables.stream()
-			.flatMap((table) -> table.indexes().stream())
-			.flatMap((index) -> Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())))
-			.anyMatch((stored) -> (" " + Table.signature(stored) + " ").contains(part));
+		return this.untranslated.stream().anyMatch((stored) -> (" " + Table.signature(stored) + " ").contains(part));
 	}
 
 	/**

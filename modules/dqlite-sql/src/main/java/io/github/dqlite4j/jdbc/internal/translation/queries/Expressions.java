@@ -199,7 +199,8 @@ public final class Expressions {
 	 */
 	public String filter(Expression condition) throws SQLException {
 		this.searches = IndexConditions.in(this.context, this.scope, condition);
-		return DecimalSql.number(this.context, of(condition));
+		return IndexEntries.withConditions(this.context, this.scope, condition,
+				DecimalSql.number(this.context, of(condition)));
 	}
 
 	public void putFilter(Splice text, @Nullable Expression condition) throws SQLException {

@@ -31,10 +31,12 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link IndexKey} of the expressions of one scope. An index whose entries may
- * be far from the values, such as one on {@code price / 4}, gives no key.
+ * Finds the {@link IndexKey} of the expressions of one scope. A new index has the values
+ * themselves, as {@link IndexEntries}. The rest of this class is for an index with the
+ * rules of SQLite: an older one, or one on another engine. If its entries may be far from
+ * the values, as for {@code price / 4}, it gives no key.
  * <p>
- * With an index on {@code round(price)}, the test {@code round(price) = 3} becomes
+ * With such an index on {@code round(price)}, the test {@code round(price) = 3} becomes
  * {@code dqlite_round(price, …) … = '3' AND …}, followed by a range of SQLite's own
  * {@code round(price)} around 3.
  */
@@ -63,8 +65,11 @@ public final class IndexedExpressions {
 			return (value.indexed() != null) ? value.indexedAs(null) : value;
 		}
 		this.values.put(expression, value);
-		return (expression instanceof Expression.Name || expression instanceof Expression.Group
-				|| value.known() != null) ? value : value.indexedAs(key(expression, value));
+		if (expression instanceof Expression.Name || expression instanceof Expression.Group || value.known() != null) {
+			return value;
+		}
+		Value translated = IndexEntries.indexed(this.context, this.scope, expression, value);
+		return (translated != null) ? translated : value.indexedAs(key(expression, value));
 	}
 
 	private @Nullable IndexKey key(Expression expression, Value value) {

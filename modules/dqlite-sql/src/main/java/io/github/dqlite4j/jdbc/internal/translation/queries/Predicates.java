@@ -7,6 +7,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -33,7 +36,6 @@ import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.Patterns;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates comparisons, BETWEEN, IN and LIKE, also of rows. {@link Comparisons} brings
@@ -247,8 +249,13 @@ public final class Predicates {
 		int mark = this.textOrder.mark();
 		TranslatedQuery rows = TranslatedQuery.of(this.context, query, this.scope);
 		for (int i = 0; i < items.size(); i++) {
+			String form = pair(values.get(i), rows.relation().at(i)).get(0);
+			// the engine would search an index on an expression by its own collation
+			boolean hides = given.get(i).indexed() != null
+					&& !CollationNames.hasExactEquality(this.context.analysis().of(query).row().at(i).collation());
 			text.put(items.get(i), this.textOrder.apply(this.textOrder.ofEquality(mark, List.of(items.get(i))),
-					pair(values.get(i), rows.relation().at(i)).get(0)));
+					hides ? "+(" + form + ")" : form));
+			given.set(i, hides ? given.get(i).indexedAs(null) : given.get(i));
 		}
 		String sql = rows
 			.write((index, value) -> (index < 0 || index >= values.size()) ? DecimalSql.number(this.context, value)

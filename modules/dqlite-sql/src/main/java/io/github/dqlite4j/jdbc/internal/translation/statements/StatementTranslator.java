@@ -209,7 +209,7 @@ public final class StatementTranslator {
 		this.keyLookups = inserts.keyLookups();
 		if (table != null) {
 			for (Statement.Upsert upsert : insert.upserts()) {
-				UpsertTargets.put(this.text, upsert, table);
+				UpsertTargets.put(this.context, this.text, upsert, table);
 			}
 		}
 		if (checked != null && query != null && table != null && !inserts.columns().isEmpty()) {

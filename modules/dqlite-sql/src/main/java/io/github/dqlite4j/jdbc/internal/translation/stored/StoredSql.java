@@ -94,6 +94,14 @@ public final class StoredSql {
 	}
 
 	/**
+	 * Like {@link #context(Part)}, for an expression on one row of a table.
+	 */
+	public Context context(Part part, Table table) {
+		return StatementEnvironment.newContext(new LabelsOfColumns(table, this.catalog), this.statements.in(part),
+				Arguments.none());
+	}
+
+	/**
 	 * Translate an expression on one row like that of a statement.
 	 * @param written as the application has written it, or the {@link StoredExpression}
 	 * that it has become
@@ -108,8 +116,7 @@ public final class StoredSql {
 		if (expression == null) {
 			return quoted;
 		}
-		Context context = StatementEnvironment.newContext(new LabelsOfColumns(table, this.catalog),
-				this.statements.in(part), Arguments.none());
+		Context context = context(part, table);
 		Expressions expressions = new Expressions(context, scope(table));
 		Value value = (column != null) ? expressions.toStore(expression, column.type())
 				: expressions.orArray(expression);

@@ -37,24 +37,37 @@ record IndexPredicates(Table table) {
 	 * stored
 	 */
 	@Nullable Expression implied(List<Expression> key, List<Expression> spellings) {
-		Set<String> columns = columns(key);
-		List<Statement.Index> indexes = this.table.indexes()
-			.stream()
-			.filter((index) -> index.unique() && index.terms().size() >= key.size()
-					&& columns(index.terms()).equals(columns))
-			.toList();
-		if (indexes.stream().anyMatch((index) -> index.where() == null)
-				|| this.table.keys().stream().anyMatch((whole) -> names(whole).equals(columns))) {
+		if (hasWholeKey(key) || indexes(key).anyMatch((index) -> index.where() == null)) {
 			return null;
 		}
-		Set<String> given = new HashSet<>();
-		spellings.forEach((condition) -> given.addAll(tests(condition, false, "AND")));
 		// of several, the one that says most is the one that was written
-		return indexes.stream()
-			.flatMap((index) -> Stream.ofNullable(index.where()))
-			.filter((where) -> given.containsAll(tests(where, false, "AND")))
+		return indexes(key).flatMap((index) -> Stream.ofNullable(index.where()))
+			.filter((where) -> implies(spellings, where))
 			.max(Comparator.comparingInt((where) -> tests(where, false, "AND").size()))
 			.orElse(null);
+	}
+
+	private Stream<Statement.Index> indexes(List<Expression> key) {
+		return this.table.indexes()
+			.stream()
+			.filter((index) -> index.unique() && index.terms().size() >= key.size()
+					&& columns(index.terms()).equals(columns(key)));
+	}
+
+	/**
+	 * Return whether the columns of a key are unique among all rows.
+	 */
+	boolean hasWholeKey(List<Expression> key) {
+		return this.table.keys().stream().anyMatch((whole) -> names(whole).equals(columns(key)));
+	}
+
+	/**
+	 * Return whether a condition, in some of its spellings, has each test of another.
+	 */
+	boolean implies(List<Expression> spellings, Expression where) {
+		Set<String> given = new HashSet<>();
+		spellings.forEach((condition) -> given.addAll(tests(condition, false, "AND")));
+		return given.containsAll(tests(where, false, "AND"));
 	}
 
 	private Set<String> columns(List<Expression> terms) {
@@ -143,7 +156,7 @@ record IndexPredicates(Table table) {
 	 * A signature has no parentheses, so its operands tell {@code (a + b) * c} from
 	 * {@code a + b * c}.
 	 */
-	private static String spelling(Expression expression) {
+	static String spelling(Expression expression) {
 		Expression bare = expression.bare();
 		return Table.signature(bare) + Expression.operands(bare).stream().map(Table::signature).toList();
 	}

@@ -15,12 +15,14 @@ import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 
@@ -36,8 +38,28 @@ public final class UpsertTargets {
 	private UpsertTargets() {
 	}
 
-	public static void put(Splice text, Statement.Upsert upsert, Table table) throws SQLException {
-		refuseDeferrable(upsert.key(), table);
+	public static void put(Context context, Splice text, Statement.Upsert upsert, Table table) throws SQLException {
+		List<Expression> key = upsert.key();
+		refuseDeferrable(key, table);
+		Statement.Index index = key.isEmpty() ? null : new TranslatedTarget(context, table, upsert).find();
+		if (index != null && TranslatedTarget.isTranslated(index.terms())) {
+			Place first = key.getFirst().place();
+			text.put(first.part(first.start(), key.getLast().place().end()),
+					index.terms().stream().map((term) -> term.place().text()).collect(Collectors.joining(", ")));
+		}
+		else {
+			putKey(text, upsert, table);
+		}
+		Expression condition = upsert.condition();
+		if (condition != null && index != null) {
+			text.put(condition, (index.where() != null) ? index.where().place().text() : "1");
+		}
+		else if (condition != null) {
+			putCondition(text, key, condition, table);
+		}
+	}
+
+	private static void putKey(Splice text, Statement.Upsert upsert, Table table) throws SQLException {
 		if (!putSortKeys(text, upsert, table)
 				&& upsert.key().stream().allMatch((term) -> term instanceof Expression.Name)) {
 			putNullsAsEqual(text, upsert.key(), table);
@@ -46,10 +68,6 @@ public final class UpsertTargets {
 			if (!(term instanceof Expression.Name) && !isInUniqueIndex(term, table)) {
 				putIfIndexed(text, term, stored(term, table, false), table);
 			}
-		}
-		Expression condition = upsert.condition();
-		if (condition != null) {
-			putCondition(text, upsert.key(), condition, table);
 		}
 	}
 

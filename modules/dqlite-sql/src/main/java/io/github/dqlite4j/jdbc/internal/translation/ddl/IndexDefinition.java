@@ -1,0 +1,216 @@
+package io.github.dqlite4j.jdbc.internal.translation.ddl;
+
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.WrittenIndex;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.Term;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Part;
+import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
+import io.github.dqlite4j.jdbc.internal.translation.json.JsonKeys;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
+import io.github.dqlite4j.jdbc.internal.translation.queries.IndexEntries;
+import io.github.dqlite4j.jdbc.internal.translation.queries.IndexedExpressions;
+import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
+import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
+
+/**
+ * Translates the terms and the condition of one CREATE INDEX like the expressions of a
+ * statement, and keeps their originals.
+ * <p>
+ * {@code (lower(name))} becomes
+ * <code>(/&#42; means … lower(name) &#42;/ (dqlite_lower(name)) COLLATE dqlite_unicode)</code>.
+ * <p>
+ * Only a unique index can change an answer. Any other one may hold less than it was asked
+ * for, and so is refused only for what PostgreSQL refuses.
+ */
+public final class IndexDefinition {
+
+	/**
+	 * What a statement begins with whose index must do without our functions. SQLite does
+	 * not store this part.
+	 */
+	public static final String PLAIN = "CREATE /* plain */ ";
+
+	private final StoredSql stored;
+
+	private final Statement.Index index;
+
+	private final Table table;
+
+	private final boolean plain;
+
+	private IndexDefinition(StoredSql stored, Statement.Index index, Table table, boolean plain) {
+		this.stored = stored;
+		this.index = index;
+		this.table = table;
+		this.plain = plain;
+	}
+
+	/**
+	 * Return the text to store.
+	 * @param sql as it was written or stored
+	 */
+	static String translate(String sql, Catalog catalog, StoredSql stored) throws SQLException {
+		String written = WrittenIndex.of(sql);
+		Statement.Index index = Statement.Index.parse(written);
+		Table table = catalog.table(null, index.table());
+		if (table == null) {
+			// the engine names it
+			return DialectRewriter.statement(written, catalog).sql();
+		}
+		DefinitionCheck check = new DefinitionCheck(catalog);
+		check.check(index);
+		if (check.exists(index) && index.written().conditional()) {
+			// a script may repeat at each start what an earlier release has accepted
+			return DialectRewriter.statement(written, catalog).sql();
+		}
+		boolean plain = sql.startsWith(PLAIN) || !stored.context(Part.INDEX).backend().hasTextFunctions();
+		return new IndexDefinition(stored, index, table, plain).text(written);
+	}
+
+	private String text(String written) throws SQLException {
+		Splice text = new Splice(new Place(written, 0, written.length()));
+		List<Expression> parts = new ArrayList<>();
+		for (Expression part : WrittenIndex.parts(this.index)) {
+			parts.add(Objects
+				.requireNonNullElse(StatementParser.expression(DialectRewriter.expression(part.place().text())), part));
+		}
+		for (int i = 0; i < this.index.list().size(); i++) {
+			Term term = this.index.list().get(i);
+			Table.Column column = term.isWholeColumn() ? this.table.column(term.name()) : null;
+			put(text, term.expression(), (column != null) ? column(text, column, term)
+					: translated(parts.get(i), WrittenIndex.withEqualNulls(parts, i), false));
+		}
+		Expression where = this.index.where();
+		if (where != null) {
+			put(text, where, translated(parts.getLast(), null, true));
+		}
+		if (!this.index.unique()) {
+			this.stored.forgetDoubt();
+		}
+		return text.text();
+	}
+
+	/**
+	 * Put the translation of a part in its place. One that could go stale is never
+	 * calculated, and only stays to follow the names of its columns.
+	 */
+	private void put(Splice text, Expression part, String sql) throws SQLException {
+		String unstable = UnstableAnswers.in(sql, this.table);
+		if (unstable != null && this.index.unique()) {
+			throw Unsupported.of("A unique index with " + unstable + ", whose last digit may differ between nodes,",
+					"Index a STORED generated column instead");
+		}
+		String original = part.place().text();
+		if (unstable != null) {
+			text.put(part, StoredExpression.of(original, "CASE WHEN 0 THEN " + sql + " END"));
+		}
+		else if (!sql.equals(original)) {
+			// without a comment, it is an old index, which a conversion translates
+			text.put(part, this.plain ? sql : StoredExpression.of(original, sql));
+		}
+	}
+
+	private String column(Splice text, Table.Column column, Term term) throws SQLException {
+		Place place = term.expression().place();
+		if (this.index.unique()) {
+			ArrayValues.requireOneSpelling(Value.of(column));
+			this.stored.note(JsonKeys.put(text, term, this.table), place);
+		}
+		return place.text();
+	}
+
+	/**
+	 * Translate a term or the condition.
+	 * @param nullable the value, if the term makes its NULLs equal
+	 */
+	private String translated(Expression part, @Nullable Expression nullable, boolean isCondition) throws SQLException {
+		if (this.plain) {
+			return bySqliteRules(part, isCondition);
+		}
+		try {
+			Context context = this.stored.context(Part.INDEX, this.table);
+			String sql = isCondition ? condition(context, part)
+					: (nullable != null) ? withEqualNulls(context, part, nullable) : term(context, part);
+			return this.stored.finished(context, sql, part.place());
+		}
+		catch (SQLFeatureNotSupportedException ex) {
+			if (this.index.unique()) {
+				throw ex;
+			}
+			return bySqliteRules(part, isCondition);
+		}
+	}
+
+	private String term(Context context, Expression term) throws SQLException {
+		Value value = value(context, term);
+		String sql = IndexEntries.term(context, value);
+		TextOrder order = new TextOrder(context);
+		return value.is(Kind.TEXT) ? order.apply(order.collation(List.of(term), List.of(value)), sql) : sql;
+	}
+
+	/**
+	 * An index takes no collation from inside {@code ifnull}.
+	 */
+	private String withEqualNulls(Context context, Expression term, Expression nullable) throws SQLException {
+		Value value = value(context, nullable);
+		// as in any other key, the stored spelling of a time counts
+		String sql = new Splice(term.place())
+			.put(nullable,
+					(value.column() != null || value.is(Form.DIGITS)) ? value.sql() : IndexEntries.term(context, value))
+			.text();
+		String collation = context.analysis().of(nullable).collation();
+		return value.is(Form.DIGITS) ? DecimalSql.collated(context, sql)
+				: CitextColumn.ignoresCase(collation) ? sql + " COLLATE " + collation : sql;
+	}
+
+	/**
+	 * A boolean beside a text keeps the rows that have stored this text.
+	 */
+	private String condition(Context context, Expression condition) throws SQLException {
+		Splice text = new Splice(condition.place());
+		for (Expression test : condition.connectedBy("AND")) {
+			String sql = DecimalSql.number(context, value(context, test));
+			text.put(test, (IndexEntries.besideText(context, test) == Kind.BOOLEAN) ? bySqliteRules(test, true) : sql);
+		}
+		return text.text();
+	}
+
+	private Value value(Context context, Expression expression) throws SQLException {
+		return new Expressions(context, StoredSql.scope(this.table)).orArray(expression);
+	}
+
+	/**
+	 * Translate a part for an engine that has only the functions of SQLite. Queries check
+	 * what they find in it.
+	 */
+	private String bySqliteRules(Expression part, boolean isCondition) throws SQLException {
+		this.stored.noteBooleanAsText(part, this.table);
+		String cast = (this.index.unique() || isCondition) ? null
+				: IndexedExpressions.ofCast(part, StoredSql.scope(this.table));
+		return (cast != null) ? cast : this.stored.ofIndex(part, this.table, this.index.unique(), isCondition);
+	}
+
+}
