@@ -80,7 +80,7 @@ final class ColumnTypes {
 		return switch (typeCode) {
 			case SqlTypes.BOOLEAN, SqlTypes.BIT -> INTEGER;
 			case SqlTypes.TINYINT, SqlTypes.SMALLINT, SqlTypes.INTEGER, SqlTypes.BIGINT -> columnType(typeCode);
-			case SqlTypes.REAL, SqlTypes.FLOAT, SqlTypes.DOUBLE -> REAL;
+			case SqlTypes.REAL, SqlTypes.FLOAT, SqlTypes.DOUBLE -> "double precision";
 			case SqlTypes.NUMERIC, SqlTypes.DECIMAL -> NUMERIC;
 			case SqlTypes.BINARY, SqlTypes.VARBINARY, SqlTypes.BLOB, SqlTypes.LONG32VARBINARY -> BLOB;
 			default -> TEXT;

@@ -67,6 +67,7 @@ final class DqliteTypes {
 		registry.addDescriptor(new TimestampDdlType(SqlTypes.TIMESTAMP_UTC, dialect));
 		registry.addDescriptor(new TimestampDdlType(SqlTypes.TIMESTAMP_WITH_TIMEZONE, dialect));
 		registry.addDescriptor(text(SqlTypes.UUID, ColumnTypes.UUID, dialect));
+		registry.addDescriptor(new DdlTypeImpl(SqlTypes.INET, "inet", dialect));
 		registry.addDescriptor(text(SqlTypes.NAMED_ENUM, ColumnTypes.TEXT, dialect));
 		registry.addDescriptor(text(SqlTypes.JSON, ColumnTypes.JSON, dialect));
 		registry.addDescriptor(text(SqlTypes.JSON_ARRAY, ColumnTypes.JSON, dialect));

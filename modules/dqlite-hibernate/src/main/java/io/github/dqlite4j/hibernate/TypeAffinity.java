@@ -38,6 +38,10 @@ enum TypeAffinity {
 	static boolean compatible(int mapped, int existing) {
 		TypeAffinity wanted = of(mapped);
 		TypeAffinity found = of(existing);
+		if (mapped == SqlTypes.INET) {
+			// earlier releases have declared a blob
+			return found == BLOB;
+		}
 		if (wanted == null || found == null) {
 			return false;
 		}

@@ -7,13 +7,13 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.OffsetTime;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TimeZone;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.testing.RestoresTimeZone;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
@@ -49,7 +49,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.testing.RestoresTimeZone;
+
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Mappings and Criteria queries that were written for PostgreSQL.
@@ -239,13 +243,44 @@ class PostgreSqlMappingTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "192.0.2.1", "::1", "2001:0:0:1::10", "2001:db8::1:0:0:1" })
-	void findsTheAddressesOfAScript(String address, TestDatabase database) throws Exception {
-		database.execute("create table Visit (id int primary key, ip inet, proxy inet, took interval second(6))");
+	void storesAnAddressAsItsText(String address, TestDatabase database) throws Exception {
+		SessionFactory factory = start(database, "create", Visit.class);
+		database.execute("insert into Visit (id, ip) values (1, '" + address + "')");
+		assertFindsBothVisits(factory, InetAddress.getByName(address));
+		assertThat(database.query(SqlParser.verbatim("select ip from Visit"))).containsExactly(address, address);
+		assertThat(select(factory, "select id from Visit where proxy = '192.0.2.09'")).hasSize(1);
+		assertThat(select(factory, "select id from Visit where proxy in ('::12', ?1)", "::13")).isEmpty();
+		assertThatException().isThrownBy(() -> select(factory, "from Visit where proxy = ?1", "is not 16 bytes!"))
+			.withMessageContaining("is not an IP address");
+	}
+
+	@Test
+	void comparesOnlyTheDurationsAndTimesThatItHasWritten(TestDatabase database) {
+		database.execute("create table Shift (id int primary key, took interval, starts timetz)");
+		SessionFactory factory = start(database, "validate", Shift.class);
+		Shift shift = new Shift();
+		factory.inTransaction((session) -> session.persist(shift));
+		String byDuration = "select distinct took from Shift where took = ?1";
+		String byTime = "select starts from Shift where starts <= ?1 order by starts";
+		assertThat(select(factory, byDuration, shift.took)).containsExactly(shift.took);
+		assertThat(select(factory, byTime, shift.starts)).containsExactly(shift.starts);
+		database.execute("insert into Shift values (2, '1 hour', '10:00+01')");
+		assertThatException().isThrownBy(() -> select(factory, byDuration, shift.took))
+			.withMessageContaining("Shift.took was not written by Hibernate");
+		assertThatException().isThrownBy(() -> select(factory, byTime, shift.starts))
+			.withMessageContaining("Shift.starts was not written by Hibernate");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "192.0.2.1", "::1", "2001:0:0:1::10", "2001:db8::1:0:0:1" })
+	void findsTheAddressesOfAScriptInAnOlderColumn(String address, TestDatabase database) throws Exception {
+		database.execute(SqlParser
+			.verbatim("create table Visit (id int primary key, ip inet, proxy inet, took interval second(6))"));
 		database.execute("insert into Visit values (1, '" + address + "', '192.0.2.9', null)");
 		SessionFactory factory = start(database, "validate", Visit.class);
 		InetAddress ip = InetAddress.getByName(address);
 		assertThat(Logged.by("io.github.dqlite4j.differences", () -> assertFindsBothVisits(factory, ip)))
-			.anyMatch((line) -> line.contains("Visit.ip: An IP address"));
+			.anyMatch((line) -> line.contains("Visit.ip: This older column"));
 		assertThat(database.query("select lower(hex(ip)) from Visit where id <> 1")).as("the form that releases read")
 			.containsExactly(HexFormat.of().formatHex(ip.getAddress()));
 		assertThat(database.query("select id from Visit where ip = '" + address + "' and proxy in ('192.0.2.9', '::')"))
@@ -270,9 +305,10 @@ class PostgreSqlMappingTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "blob", "inet" })
 	void findsTheAddressesThatAReleaseStoredAsBytes(String type, TestDatabase database) throws Exception {
-		database.execute("create table Visit (id int primary key, ip " + type + ", proxy inet, took interval)");
+		database.execute(SqlParser
+			.verbatim("create table Visit (id int primary key, ip " + type + ", proxy " + type + ", took interval)"));
 		database.execute("insert into Visit (id, ip) values (1, x'c0000201')");
-		assertFindsBothVisits(start(database, "none", Visit.class), InetAddress.getByName("192.0.2.1"));
+		assertFindsBothVisits(start(database, "validate", Visit.class), InetAddress.getByName("192.0.2.1"));
 	}
 
 	@Test
@@ -429,6 +465,18 @@ class PostgreSqlMappingTests {
 
 		@JdbcTypeCode(SqlTypes.INTERVAL_SECOND)
 		Duration took = Duration.ofMillis(1500);
+
+	}
+
+	@Entity(name = "Shift")
+	static class Shift {
+
+		@Id
+		int id = 1;
+
+		Duration took = Duration.ofHours(1);
+
+		OffsetTime starts = OffsetTime.parse("09:00Z");
 
 	}
 

@@ -38,8 +38,10 @@ import io.github.dqlite4j.jdbc.internal.execution.ResultTimes;
 import io.github.dqlite4j.jdbc.internal.schema.CalendarTime;
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
+import io.github.dqlite4j.jdbc.internal.values.Floats;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.DqliteBlob;
@@ -237,7 +239,15 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	@Override
 	public double getDouble(int column) throws SQLException {
-		return ColumnReader.getDouble(value(column), column - 1);
+		double value = ColumnReader.getDouble(value(column), column - 1);
+		return isReal(column) ? Double.parseDouble(Float.toString((float) value)) : value;
+	}
+
+	/**
+	 * PostgreSQL sends the text of a {@code real}, so 4.2 is also 4.2 as a double.
+	 */
+	private boolean isReal(int column) {
+		return known(column).type().form() == StoredForm.REAL;
 	}
 
 	@Override
@@ -248,6 +258,9 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 			return typed;
 		}
 		BigDecimal value = ColumnReader.getBigDecimal(row, column - 1);
+		if (value != null && isReal(column)) {
+			return new BigDecimal(Floats.text(value.doubleValue(), true));
+		}
 		if (value == null || row.type(column - 1) == ValueType.TEXT) {
 			return value;
 		}

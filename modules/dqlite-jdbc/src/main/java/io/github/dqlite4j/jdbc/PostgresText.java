@@ -1,28 +1,20 @@
 package io.github.dqlite4j.jdbc;
 
-import java.math.BigDecimal;
 import java.util.HexFormat;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.values.Floats;
 import io.github.dqlite4j.protocol.RowBatch;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the values that are stored in another form as PostgreSQL does, for
  * {@code getString}.
  */
 final class PostgresText {
-
-	/**
-	 * The exponent from which PostgreSQL writes one for a {@code real}.
-	 */
-	private static final int FLOAT_EXPONENT = 6;
-
-	private static final int DOUBLE_EXPONENT = 15;
-
-	private static final int SMALLEST_PLAIN_EXPONENT = -4;
 
 	private PostgresText() {
 	}
@@ -46,23 +38,8 @@ final class PostgresText {
 		return (stored == 1) ? "t" : (stored == 0) ? "f" : null;
 	}
 
-	/**
-	 * Return the shortest digits that give the same number: {@code 1}, {@code 0.0001} or
-	 * {@code 1e+20}.
-	 */
 	private static String ofDouble(double value, ResultType known) {
-		if (!Double.isFinite(value) || value == 0) {
-			return Double.toString(value).replace(".0", "");
-		}
-		Number read = TypedValues.floating(value, known);
-		BigDecimal number = new BigDecimal(read.toString()).stripTrailingZeros();
-		int exponent = number.precision() - number.scale() - 1;
-		if (exponent >= SMALLEST_PLAIN_EXPONENT
-				&& exponent < ((read instanceof Float) ? FLOAT_EXPONENT : DOUBLE_EXPONENT)) {
-			return number.toPlainString();
-		}
-		return number.scaleByPowerOfTen(-exponent).toPlainString() + ((exponent < 0) ? "e-" : "e+")
-				+ ((Math.abs(exponent) < 10) ? "0" : "") + Math.abs(exponent);
+		return Floats.text(value, TypedValues.floating(value, known) instanceof Float);
 	}
 
 }

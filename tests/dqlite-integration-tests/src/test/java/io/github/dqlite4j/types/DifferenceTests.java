@@ -40,8 +40,8 @@ class DifferenceTests {
 		url = "jdbc:dqlite://" + nodes.single().address() + "/differences";
 		// its JSON column is one that holds numbers as doubles
 		Sql.execute(url, "/* verbatim */ " + AnswerTests.ITEM,
-				"create table tree (id int primary key, up int references tree on delete cascade, ip inet, data blob)",
-				"create table land (code char(3), ref binary(16), name text)",
+				"create table tree (id int primary key, up int references tree on delete cascade)",
+				"create table land (code /* no stored form */ char(3), name text)",
 				"create table given (id integer primary key, n int)",
 				"create table counted (id serial primary key, n int)", "create unique index on land (lower(name))");
 	}
@@ -56,37 +56,23 @@ class DifferenceTests {
 			alter table given add unique (n) deferrable initially deferred        |
 			create table t (a int references tree deferrable initially deferred)  |
 			select sqrt(price) from item                                          | sqrt: Roots
-			select ?[float 0.1]::text                                             | A double: Its last digits
-			create table t (f real); select json_agg(t) from t                    | t.f: Its last digits
-			create table t (f real); select round(f::numeric, 2)::text from t     |
-			select md5(random()::text)                                            |
-			select id from tree order by coalesce(ip, '::1')                      | : Values of this type
 			create table t (s text default c, b bool default true, n int default null, d date default current_date) |
-			create table shift (starts timetz)                                    | : Values of this type
 			select 1 from item where due = ?[timestamp 2024-03-01T10:00:00Z]      | item.due: A Timestamp
 			update item set created = ?[instant 2024-03-01T10:00:00Z]             | item.created: An instant
 			update item set created = ?[offset 2024-03-01T03:00Z]                 | item.created: An instant
 			create table t (n num); select sum(n) from t                          | t.n: Fractions
-			select cast(data as text) from tree                                   | tree.data: A BLOB
 			create table t (a text check (a ~ '[[:alpha:]]'))                     | know only ASCII
 			create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters
 			create table t (a numeric, b numeric generated always as (a / 3) stored) | decimals with 15 digits
 			create table t (at timestamp check (at <= now()))                     | local times in UTC
-			insert into land (code) values (?[text de])                           | land.code: CHAR(n)
-			update land set code = 'de '                                          | land.code: CHAR(n)
-			update land set ref = x'0a000000000040008000000000000001'             | land.ref: A UUID
+			insert into land (code) values (?[text de])                           | land.code: This older CHAR(n)
+			update land set code = 'de '                                          | land.code: This older CHAR(n)
 			insert into land (name) select name from item                         | land: A unique index
-			select name::char(5) from item                                        | : CHAR(n)
-			select cast(name as character(5)) from item                           | : CHAR(n)
-			select name::varchar(5), name::char(1) from item                      |
-			select count(*) from land group by code                               | land.code: CHAR(n)
-			select distinct code from land                                        | land.code: CHAR(n)
-			update land set code = name                                           | land.code: CHAR(n)
+			select count(*) from land group by code                               | land.code: This older CHAR(n)
+			select distinct code from land                                        | land.code: This older CHAR(n)
+			update land set code = name                                           | land.code: This older CHAR(n)
 			insert into counted values (default, 1), (?[long 5], 1)               |
 			insert into counted (n) values (1)                                    |
-			select 1 from item where name::char(5) = 'a '                         | : CHAR(n)
-			select 1 from item where name::char(5) like 'a'                       | : CHAR(n)
-			update item set name = cast(qty as char(10))                          |
 			alter table land alter code set not null                              |
 			insert into land (code) values ('deu')                                |
 			select id from item order by due, name collate "C"                    |

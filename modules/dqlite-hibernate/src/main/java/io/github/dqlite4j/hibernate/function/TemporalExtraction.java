@@ -43,7 +43,7 @@ public final class TemporalExtraction {
 
 	private static String seconds(String text) {
 		// unlike a cast, the addition ignores what follows the digits
-		return "cast(substr(" + text + ",instr(" + text + ",':')+4)+0 as real)";
+		return "cast(substr(" + text + ",instr(" + text + ",':')+4)+0 as double precision)";
 	}
 
 	private static String offset(String sql) {

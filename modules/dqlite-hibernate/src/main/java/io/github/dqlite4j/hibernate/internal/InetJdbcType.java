@@ -3,18 +3,19 @@ package io.github.dqlite4j.hibernate.internal;
 import java.net.InetAddress;
 import java.sql.Types;
 
-import io.github.dqlite4j.hibernate.type.DqliteJdbcType;
-import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
+import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.WrapperOptions;
 import org.hibernate.type.descriptor.java.JavaType;
 import org.hibernate.type.descriptor.java.StringJavaType;
 import org.hibernate.type.descriptor.jdbc.JdbcLiteralFormatter;
 import org.hibernate.type.spi.TypeConfiguration;
 
+import io.github.dqlite4j.hibernate.type.DqliteJdbcType;
+import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
+
 /**
- * An IP address. It is written as bytes, the only form that instances of earlier releases
- * read. The text from a script is read too, and the driver's tests for equality find
- * both.
+ * An IP address. It is bound as bytes, which an older column stores as they are. For a
+ * new {@code inet}, the driver makes the address's text of them. Both forms are read.
  */
 public final class InetJdbcType extends DqliteJdbcType<Object> {
 
@@ -38,6 +39,11 @@ public final class InetJdbcType extends DqliteJdbcType<Object> {
 		this.readsText = readsText;
 	}
 
+	@Override
+	public int getDdlTypeCode() {
+		return SqlTypes.INET;
+	}
+
 	/**
 	 * A native query returns the text.
 	 */
@@ -48,13 +54,19 @@ public final class InetJdbcType extends DqliteJdbcType<Object> {
 
 	@Override
 	public <T> JdbcLiteralFormatter<T> getJdbcLiteralFormatter(JavaType<T> javaType) {
-		return (sql, value, dialect, options) -> dialect.appendBinaryLiteral(sql,
-				javaType.unwrap(value, byte[].class, options));
+		return (sql, value, dialect, options) -> {
+			if (toJdbc(javaType, value, options) instanceof byte[] bytes) {
+				dialect.appendBinaryLiteral(sql, bytes);
+			}
+			else {
+				dialect.appendLiteral(sql, value.toString());
+			}
+		};
 	}
 
 	@Override
 	protected <X> Object toJdbc(JavaType<X> javaType, X value, WrapperOptions options) {
-		return javaType.unwrap(value, byte[].class, options);
+		return (value instanceof String text) ? IpAddresses.utf8(text) : javaType.unwrap(value, byte[].class, options);
 	}
 
 	@Override

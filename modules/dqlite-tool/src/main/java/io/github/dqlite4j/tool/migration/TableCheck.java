@@ -71,7 +71,7 @@ final class TableCheck {
 	private static boolean hasRules(Table.Column column) {
 		return !column.generated() && (column.nullableKey() || switch (column.type().kind()) {
 			case UNKNOWN, BINARY -> false;
-			case TEXT -> column.type().size() > 0;
+			case TEXT -> column.type().size() > 0 || column.type().form().isSimple();
 			default -> true;
 		});
 	}

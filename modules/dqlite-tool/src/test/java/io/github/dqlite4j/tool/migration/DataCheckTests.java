@@ -132,6 +132,17 @@ class DataCheckTests {
 	}
 
 	@Test
+	void repairsValuesThatLackTheFormOfTheirColumn() throws SQLException {
+		Sql.execute(this.url, "create table host (code char(3), load real, ip inet)");
+		write("insert into host values ('a ', 0.1, '0::01'), ('b', 0.5, 'none')");
+		assertThat(summary()).containsExactly("code spelling 1", "load spelling 1", "ip 22P02 1", "ip spelling 1");
+		Sql.execute(this.url, repairs().toArray(String[]::new));
+		assertThat(summary()).containsExactly("ip 22P02 1");
+		assertThat(Sql.rows(this.url, "select count(*) from host where code = 'a' and load = '0.1' and ip = '::1'"))
+			.containsExactly("1");
+	}
+
+	@Test
 	void repairsShortTimesThatAKeyOrACheckTellsApart() throws SQLException {
 		write("""
 				create table t (id uuid, at timestamp, starts timestamp, ends timestamp check (ends > starts), noted timestamp);

@@ -1,9 +1,12 @@
 package io.github.dqlite4j.jdbc.internal.dispatch;
 
 import java.sql.SQLException;
+import java.util.EnumSet;
+import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
 import io.github.dqlite4j.jdbc.internal.execution.Translated;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.translation.statements.CreateTableAs;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -32,8 +35,14 @@ final class TableCopies {
 			Parameters parameters = runner.sequenceValues()
 				.bind(new Translated(translated.translation(), statement, false, -1), call.arguments(),
 						call.deadline());
+			Set<StoredForm> given = EnumSet.noneOf(StoredForm.class);
+			for (StoredForm form : copy.forms()) {
+				if (SchemaLookup.of(session).gives(form)) {
+					given.add(form);
+				}
+			}
 			// this only replaces the names of types that the engine would misread
-			session.executeWithoutRules(SqlParser.verbatim(copy.definition(SchemaLookup.of(session))));
+			session.executeWithoutRules(SqlParser.verbatim(copy.definition(given)));
 			SqlStatement insert = copy.insert(translated.statement());
 			runner.sending(insert);
 			runner.executor().execute(insert, parameters, call.deadline());

@@ -38,7 +38,7 @@ public final class Analysis {
 
 	private final ZonedSeries series = new ZonedSeries(this);
 
-	private final RangeCheck ranges = new RangeCheck(this);
+	private final MeaningCheck meanings = new MeaningCheck(this);
 
 	private final Map<String, String> errorsOfViews = new TreeMap<>();
 
@@ -222,8 +222,8 @@ public final class Analysis {
 		return this.usesLabels;
 	}
 
-	RangeCheck ranges() {
-		return this.ranges;
+	MeaningCheck meanings() {
+		return this.meanings;
 	}
 
 	void noteLabel() {

@@ -60,6 +60,13 @@ public interface Environment {
 	}
 
 	/**
+	 * Return whether CREATE TYPE has defined an enum.
+	 */
+	default boolean hasEnum(String name) throws SQLException {
+		return true;
+	}
+
+	/**
 	 * Return whether to report what PostgreSQL would refuse.
 	 */
 	boolean checksStatement();

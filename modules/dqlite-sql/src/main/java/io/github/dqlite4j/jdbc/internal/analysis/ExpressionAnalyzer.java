@@ -203,7 +203,7 @@ final class ExpressionAnalyzer {
 		}
 		for (Expression term : terms) {
 			facts = facts.with(analyze(term, names).traits());
-			this.analysis.ranges().key("Sorting or grouping by", term);
+			this.analysis.meanings().key("Sorting or grouping by", term);
 		}
 		return facts;
 	}

@@ -5,15 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
+import io.github.dqlite4j.jdbc.internal.schema.FormlessType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses a column that has no single value in a group, as {@code name} in
@@ -52,7 +54,7 @@ final class GroupingCheck {
 		if (!isGrouped(order) || !this.select.groups().stream().allMatch((term) -> addKey(ResultTerm.of(term)))) {
 			return List.of();
 		}
-		checkRanges("Grouping by");
+		checkMeanings("Grouping by");
 		List<Binding.Column> columns = new ArrayList<>();
 		for (Query.Item item : this.select.items()) {
 			if (item.expression() == null) {
@@ -80,7 +82,7 @@ final class GroupingCheck {
 		if (results.isEmpty() || !results.stream().allMatch(this::addKey)) {
 			return;
 		}
-		checkRanges("DISTINCT with");
+		checkMeanings("DISTINCT with");
 		for (Expression node : undetermined(nodes, false)) {
 			this.analysis.refuse(SqlErrors.syntax(
 					"SELECT DISTINCT can't sort by " + Place.shown(node.place().text())
@@ -90,13 +92,14 @@ final class GroupingCheck {
 	}
 
 	/**
-	 * A range does not decide between rows if the primary key of its table does.
+	 * A value without a form does not decide between rows if the primary key of its table
+	 * does.
 	 */
-	private void checkRanges(String use) throws SQLException {
+	private void checkMeanings(String use) throws SQLException {
 		for (Binding.Column key : this.keyColumns) {
 			Table.Column stored = key.facts().column();
-			if (stored != null && RangeCheck.isRange(stored) && !hasPrimaryKeyOf(key)) {
-				this.analysis.refuse(RangeCheck.refusal(use, stored));
+			if (FormlessType.of(stored) != null && !hasPrimaryKeyOf(key)) {
+				this.analysis.meanings().key(use, stored);
 			}
 		}
 	}

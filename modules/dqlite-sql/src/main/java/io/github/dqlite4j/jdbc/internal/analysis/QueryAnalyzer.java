@@ -8,15 +8,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.FormlessType;
 import io.github.dqlite4j.jdbc.internal.syntax.ColumnLabels;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Visits the clauses of queries and writes, each with the names that it can see.
@@ -239,7 +240,7 @@ final class QueryAnalyzer {
 			if (!bindToSelected(term, select, names) && !bindBesideAlias(term, select, names)) {
 				term(term, select, row, names, true);
 			}
-			this.analysis.ranges().key("Sorting by", term);
+			this.analysis.meanings().key("Sorting by", term);
 		}
 		if (this.analysis.isChecked() && select.distinct()) {
 			new GroupingCheck(this.analysis, select, names)
@@ -403,14 +404,18 @@ final class QueryAnalyzer {
 				if (query != this.insertedRows) {
 					this.analysis.types().common("A column of UNION or VALUES", column);
 				}
-				Table.Column stored = facts.column();
-				if (query.comparesRows() && stored != null && RangeCheck.isRange(stored)) {
-					this.analysis.refuse(RangeCheck.refusal("UNION, INTERSECT or EXCEPT with", stored));
+				Facts formless = column.stream()
+					.filter((each) -> FormlessType.of(each.column()) != null)
+					.findFirst()
+					.orElse(null);
+				if (formless != null && query.comparesRows()) {
+					this.analysis.meanings().key("UNION, INTERSECT or EXCEPT with", formless.column());
 				}
-				facts = NodeTypes.common(column)
-					.collated(facts.collation())
-					.with(DoubleText.ofAny(column))
-					.orAs(OtherKinds.ofAll(column));
+				facts = (formless != null) ? formless
+						: NodeTypes.common(column)
+							.collated(facts.collation())
+							.with(DoubleText.ofAny(column))
+							.orAs(OtherKinds.ofAll(column));
 				if (column.stream().anyMatch((each) -> each.has(Facts.Trait.SERIES))) {
 					facts = facts.with(Facts.Trait.SERIES);
 				}

@@ -76,7 +76,7 @@ public final class TypeCheck {
 		if (!this.analysis.isChecked()) {
 			return;
 		}
-		this.analysis.ranges().node(node);
+		this.analysis.meanings().node(node);
 		switch (node) {
 			case Expression.Parameter parameter when this.analysis.of(node).type().kind() == Kind.TEXT ->
 				this.strings.put(this.analysis.of(node).operand(), parameter.number());

@@ -6,7 +6,8 @@
  * and the rest. {@code SourceAnalyzer} puts the tables into a {@link Namespace}.
  * {@code ExpressionAnalyzer} gives each name its {@link Binding} and each expression its
  * {@link Facts}. {@link TypeCheck}, {@code GroupingCheck} and {@code OrderCheck} refuse
- * what PostgreSQL would, and {@link RangeCheck} what needs the meaning of a range.
+ * what PostgreSQL would, and {@link MeaningCheck} what needs the meaning of a type that
+ * is only stored as a text.
  * <p>
  * {@code AnalysisTests} are beside this package. The answers are tested in
  * {@code tests/dqlite-integration-tests} under {@code types}, and in

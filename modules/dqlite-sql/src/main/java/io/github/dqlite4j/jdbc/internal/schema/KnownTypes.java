@@ -22,7 +22,7 @@ public final class KnownTypes {
 
 	/** The types that get that ending. */
 	public static final List<String> KEPT = List.of("BIT", "VARBIT", "TSVECTOR", "TSQUERY", "JSONPATH", "NAME",
-			"MACADDR8", "GEOMETRY", "GEOGRAPHY", "LTREE", "LQUERY", "CUBE", "SEG", "ISBN", "ISBN13", "EAN13",
+			"MACADDR8", "GEOMETRY", "GEOGRAPHY", "LTREE", "LQUERY", "CUBE", "SEG", "ISBN", "ISBN13", "EAN13", "MONEY",
 			"JAVA_OBJECT", "OBJECT", "OTHER", "SQL_VARIANT");
 
 	/**

@@ -1,11 +1,16 @@
 package io.github.dqlite4j.jdbc.internal.schema;
 
+import java.sql.SQLException;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.values.Floats;
+import io.github.dqlite4j.jdbc.internal.values.NetworkAddress;
 
 /**
  * The one form that a value gets when it is written, so that keys, joins and groups can
@@ -25,7 +30,23 @@ public enum StoredForm {
 	TIME("(?i)(TIMESTAMP(TZ)?|(SMALL)?DATETIME(2|OFFSET)?)\\b[\\s\\d()A-Z]*+|TIME\\b([\\s\\d()]|WITHOUT|TIME|ZONE)*+"),
 
 	/** Values are stored as they are written, or their type has only one spelling. */
-	NONE("(?!)");
+	NONE("(?!)"),
+
+	/** The double that equals the nearest float. */
+	REAL("(?i)REAL|FLOAT4|FLOAT\\s*+\\(\\s*+(1?\\d|2[0-4])\\s*+\\)"),
+
+	/** A {@code char(n)} without the blanks at its end, which results get back. */
+	CHAR("(?i)(BPCHAR|N?CHAR|(NATIONAL\\s++)?CHARACTER)\\s*+\\(\\s*+\\d++\\s*+\\)"),
+
+	/** Only of expressions: a {@code char} with its blanks, which still don't count. */
+	PADDED("(?!)"),
+
+	/** This and the next two are the texts that PostgreSQL prints. */
+	INET("(?i)INET"),
+
+	CIDR("(?i)CIDR"),
+
+	MACADDR("(?i)MACADDR");
 
 	/** The comment before the type of a column whose values have their form. */
 	public static final String MARK = "/* stored form */";
@@ -87,6 +108,54 @@ public enum StoredForm {
 	 */
 	public static String unmarked(String text) {
 		return text.contains("/*") ? text.replace(MARK, "").replace(NO_MARK, "").strip() : text;
+	}
+
+	/**
+	 * Return whether it is that of a network address.
+	 */
+	public boolean isAddress() {
+		return this == INET || this == CIDR || this == MACADDR;
+	}
+
+	/**
+	 * Return whether {@link #apply} and {@link #call} are all that it takes.
+	 */
+	public boolean isSimple() {
+		return this == REAL || this == CHAR || isAddress();
+	}
+
+	/**
+	 * Return a value in a {@linkplain #isSimple simple} form.
+	 * @param name what an error calls the value, or {@code null} to keep an invalid one
+	 */
+	public Object apply(Object value, @Nullable String name) throws SQLException {
+		return switch (this) {
+			case REAL -> Floats.real(value, name);
+			case CHAR -> (value instanceof String text) ? withoutBlanks(text) : value;
+			case INET -> NetworkAddress.inet(value, name);
+			case CIDR -> NetworkAddress.cidr(value, name);
+			case MACADDR -> NetworkAddress.mac(value, name);
+			default -> value;
+		};
+	}
+
+	/**
+	 * Like {@link #apply}, as SQL for the engine.
+	 */
+	public String call(String sql, @Nullable String name) {
+		return (this == CHAR) ? "rtrim(" + sql + ", ' ')" : "dqlite_" + name().toLowerCase(Locale.ROOT) + "(" + sql
+				+ ", " + ((name != null) ? Quoting.literal(name) : "NULL") + ")";
+	}
+
+	/**
+	 * Return a text without the blanks at its end.
+	 */
+	public static String withoutBlanks(String text) {
+		int end = text.length();
+		while (end > 0 && text.charAt(end - 1) == ' ') {
+			end--;
+		}
+		return text.substring(0, end);
 	}
 
 	/**

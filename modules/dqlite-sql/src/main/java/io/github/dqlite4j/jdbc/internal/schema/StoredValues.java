@@ -80,8 +80,9 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 			case UUID -> convert(plain, "uuid", -1);
 			case JSON -> (this.type.form() == StoredForm.JSONB) ? JsonbText.of(plain, refusal())
 					: (this.type.copied() && !isNumber(plain)) ? plain : json(plain);
-			case TEXT -> (this.checks && this.type.size() > 0) ? convert(plain, "text", this.type.size()) : plain;
-			case DOUBLE -> this.checks ? convert(plain, "double", -1) : plain;
+			case TEXT -> text(plain);
+			case DOUBLE -> (this.type.form() == StoredForm.REAL) ? this.type.form().apply(plain, refusal())
+					: this.checks ? convert(plain, "double", -1) : plain;
 			default -> plain;
 		};
 	}
@@ -115,6 +116,11 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 
 	private @Nullable Object convert(Object value, String kind, int size) throws SQLException {
 		return Conversions.convert(value, kind, size, refusal());
+	}
+
+	private @Nullable Object text(Object plain) throws SQLException {
+		Object text = (this.checks && this.type.size() > 0) ? convert(plain, "text", this.type.size()) : plain;
+		return (text != null) ? this.type.form().apply(text, refusal()) : null;
 	}
 
 	private static boolean isNumber(Object plain) {

@@ -486,6 +486,13 @@ public final class Table {
 		}
 
 		/**
+		 * Return whether its type has a form, but its values are as they were written.
+		 */
+		public boolean lacksForm(StoredForm form) {
+			return this.type.form() == StoredForm.NONE && StoredForm.ofType(this.declaredType) == form;
+		}
+
+		/**
 		 * Return this column as an outer join gives it.
 		 * @return the column, which may be NULL
 		 */

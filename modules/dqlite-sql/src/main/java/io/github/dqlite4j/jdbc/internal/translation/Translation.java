@@ -15,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -194,9 +195,13 @@ public final class Translation {
 
 	/**
 	 * Return the text of a result column as it is shown: that of a time has no zeros at
-	 * its end.
+	 * its end, and a {@code char(n)} has its blanks.
 	 */
 	public String shown(int column, String text) {
+		SqlType type = values(column).type();
+		if (type.form() == StoredForm.CHAR) {
+			return text + " ".repeat(Math.max(type.size() - text.codePointCount(0, text.length()), 0));
+		}
 		if (column < this.results.size() && this.results.get(column).jsonb()) {
 			return JsonbText.orUnchanged(text);
 		}

@@ -104,13 +104,7 @@ public final class Conversions {
 			case "number" -> (value instanceof Number) ? value : NO_OPERAND;
 			default -> throw Refusal.UNKNOWN_OPTION.of(type, null);
 		};
-		if (!(result instanceof Refusal refusal)) {
-			return result;
-		}
-		if (name != null) {
-			throw refusal.of(value, name);
-		}
-		return value;
+		return Refusal.unless(result, value, name);
 	}
 
 	private static Object toBoolean(Object value) {

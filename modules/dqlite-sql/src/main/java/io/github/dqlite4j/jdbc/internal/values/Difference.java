@@ -23,10 +23,10 @@ public enum Difference {
 	APPROXIMATE("Roots, powers and logarithms of decimals have only 15 digits. Round the result, or use BigDecimal"),
 
 	DOUBLE_AS_TEXT(
-			"Its last digits in a text or in JSON can differ from PostgreSQL's, and the float 0.1 is written as 0.10000000149011612. "
+			"On this engine, its last digits in a text or in JSON can differ from PostgreSQL's, and the float 0.1 is written as 0.10000000149011612. "
 					+ "Round it first, as in round(x::numeric, 2)"),
 
-	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),
+	UNTYPED("Fractions in a column without a type, or of the type NUM, are calculated as doubles. Change its type to NUMERIC(p, s)"),
 
 	LOCK_WAIT("The statement waits for the one write lock of the database, and then skips no rows. "
 			+ "Only row locks avoid that: they need rowLocks (spring.datasource.dqlite.row-locks), READ_COMMITTED and a plain query. "
@@ -39,22 +39,13 @@ public enum Difference {
 			"Only foreign keys can be deferred. A primary key is checked for each row, so swapping two values fails. "
 					+ "Give one of the rows an unused value first"),
 
-	AS_WRITTEN(
-			"Values of this type are neither checked nor converted, and are compared and sorted as they are written. "
-					+ "Write them in one spelling, and sort by another column"),
-
-	PADDING("CHAR(n) is not padded with blanks, and blanks at the end count in keys, groups and functions. Declare VARCHAR or cast to it, and trim the values"),
-
-	UUID_AS_BYTES(
-			"A UUID of the application is stored as text, which joins and keys tell from these 16 bytes. If they are a UUID, write its text"),
+	PADDING("This older CHAR(n) is not padded with blanks, and blanks at the end count in keys, groups and functions. Run dqlite convert, or ALTER COLUMN … TYPE with its type"),
 
 	CASE_OF_KEY(
 			"A unique index on lower or upper compares the rows of one INSERT … SELECT with each other by their ASCII letters only. Select DISTINCT ON that expression"),
 
 	ADDRESS_AS_BYTES(
-			"An IP address is stored as bytes, which keys, joins, functions and getString do not take for its text. For a new column, map the attribute with @JdbcTypeCode(SqlTypes.VARCHAR)"),
-
-	BYTES_AS_TEXT("A BLOB that is cast to a text is read as UTF-8. Use hex, or declare BYTEA"),
+			"This older column stores an IP address as bytes, which keys, joins, functions and getString do not take for its text. Run dqlite convert, or ALTER COLUMN … TYPE with its type"),
 
 	ASCII_CLASS("Classes such as \\w and [[:alpha:]] know only ASCII. List other letters in brackets"),
 

@@ -2,12 +2,8 @@ package io.github.dqlite4j.jdbc.internal.values;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The three forms of an address in an {@code INET} column. SQL writes its text. Hibernate
@@ -26,8 +22,6 @@ public final class IpAddresses {
 
 	private static final Pattern WRITTEN = Pattern.compile("[\\p{XDigit}:./]++");
 
-	private static final Pattern ZEROS = Pattern.compile("(^|:)0(:0)+(:|$)");
-
 	private IpAddresses() {
 	}
 
@@ -45,31 +39,9 @@ public final class IpAddresses {
 		if (!(address instanceof byte[] bytes)) {
 			return address.toString();
 		}
-		if (bytes.length == V4_BYTES) {
-			return IntStream.range(0, V4_BYTES)
-				.mapToObj((i) -> Integer.toString(Byte.toUnsignedInt(bytes[i])))
-				.collect(Collectors.joining("."));
-		}
 		String text = new String(bytes, StandardCharsets.UTF_8);
-		if (bytes.length != V6_BYTES || WRITTEN.matcher(text).matches()) {
-			return text;
-		}
-		return shortened(ByteBuffer.wrap(bytes)
-			.asCharBuffer()
-			.chars()
-			.mapToObj(Integer::toHexString)
-			.collect(Collectors.joining(":")));
-	}
-
-	/**
-	 * Leave out the longest run of zeros: {@code 1:0:0:2:0:0:0:3} is {@code 1:0:0:2::3}.
-	 */
-	private static String shortened(String address) {
-		return ZEROS.matcher(address)
-			.results()
-			.max(Comparator.comparingInt((run) -> run.group().replace(":", "").length()))
-			.map((run) -> address.substring(0, run.start()) + "::" + address.substring(run.end()))
-			.orElse(address);
+		return (bytes.length == V4_BYTES || bytes.length == V6_BYTES && !WRITTEN.matcher(text).matches())
+				? NetworkAddress.text(bytes) : text;
 	}
 
 	/**
@@ -97,7 +69,7 @@ public final class IpAddresses {
 	 */
 	public static Object utf8(Object address) {
 		byte[] bytes = text(address).getBytes(StandardCharsets.UTF_8);
-		return (bytes.length != V4_BYTES) ? bytes : address;
+		return text(bytes).equals(text(address)) ? bytes : address;
 	}
 
 }

@@ -22,6 +22,13 @@ public final class JavaFunctions {
 		List<JavaFunction> table = new ArrayList<>();
 		table.add(new JavaFunction("dqlite_order_key", 1, (x) -> UnicodeCollation.key(x.text(0))));
 		table.add(new JavaFunction("dqlite_jsonb", 2, 1, (x) -> JsonbText.of(x.value(0), x.textOrNull(1))));
+		table.add(new JavaFunction("dqlite_real", 2, 1, (x) -> Floats.real(x.value(0), x.textOrNull(1))));
+		table.add(new JavaFunction("dqlite_real_decimal", 1, (x) -> Floats.decimal(x.value(0))));
+		table.add(new JavaFunction("dqlite_real_text", 1, (x) -> Floats.textIfNumber(x.value(0), true)));
+		table.add(new JavaFunction("dqlite_double_text", 1, (x) -> Floats.textIfNumber(x.value(0), false)));
+		table.add(new JavaFunction("dqlite_inet", 2, 1, (x) -> NetworkAddress.inet(x.value(0), x.textOrNull(1))));
+		table.add(new JavaFunction("dqlite_cidr", 2, 1, (x) -> NetworkAddress.cidr(x.value(0), x.textOrNull(1))));
+		table.add(new JavaFunction("dqlite_macaddr", 2, 1, (x) -> NetworkAddress.mac(x.value(0), x.textOrNull(1))));
 		return List.copyOf(table);
 	}
 

@@ -27,6 +27,17 @@ record Refusal(String state, String reason) {
 				this.state);
 	}
 
+	/**
+	 * Return the result of a conversion, unless it is a refusal.
+	 * @param name what the error calls the value, or {@code null} to return that instead
+	 */
+	static Object unless(Object result, Object value, @Nullable String name) throws SQLException {
+		if (result instanceof Refusal refusal && name != null) {
+			throw refusal.of(value, name);
+		}
+		return (result instanceof Refusal) ? value : result;
+	}
+
 	private static String show(Object value) {
 		if (value instanceof byte[] bytes) {
 			return "(a blob of " + bytes.length + " bytes)";

@@ -83,10 +83,10 @@ class SchemaRulesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "create table t(a,b)", "create table t (key uuid primary key, comment int, charset int)",
 			"create table t (a blob default 'no comment', [1] int, [] int) -- comment 'x'",
-			"create table t (a int, -- first\n b real default -1.5 /* second */, c blob default x'00', [b c] [int])",
+			"create table t (a int, -- first\n b double default -1.5 /* second */, c blob default x'00', [b c] [int])",
 
 			"create table t (a int, b int generated always as (a + 1) stored, check (a > 0) unique(a, b)) strict",
-			"create table t (id integer primary key autoincrement, at timestamp default current_timestamp)",
+			"create table t (id integer primary key autoincrement, at date default current_date)",
 			"create virtual table t using fts5(a, b)", "create table t as select 1",
 			"create temp table v as select (1)", "create trigger x after insert on t begin select 1; end",
 			"drop trigger x" })

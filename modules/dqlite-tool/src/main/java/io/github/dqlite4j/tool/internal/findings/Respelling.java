@@ -8,14 +8,16 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SpellingUses;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the values of a column that an earlier release stored in another spelling than a
@@ -27,6 +29,9 @@ public sealed interface Respelling {
 	 * Return the rule for a column, or {@code null} if its type has only one spelling.
 	 */
 	static @Nullable Respelling of(Table.Column column, SpellingUses uses) {
+		if (column.type().form().isSimple()) {
+			return new OfForm(column.type().form());
+		}
 		int scale = column.type().scale();
 		return switch (column.type().kind()) {
 			case DATE, TIME, TIMESTAMP, INSTANT, BOOLEAN, UUID ->
@@ -190,6 +195,41 @@ public sealed interface Respelling {
 		public String condition(String column) {
 			return "CASE WHEN typeof(dqlite_convert(" + column + ", 'double', -1, NULL)) = 'real' THEN " + column
 					+ " <> " + replacementSql(column) + " COLLATE dqlite_decimal END";
+		}
+
+	}
+
+	/**
+	 * Values that verbatim SQL or an earlier driver has written to a column that has its
+	 * form.
+	 *
+	 * @param form that of a real, a char(n) or an address
+	 */
+	record OfForm(StoredForm form) implements Respelling {
+
+		@Override
+		public @Nullable Object replacement(Object value) throws SQLException {
+			Object formed = this.form.apply(value, null);
+			return formed.equals(value) ? null : formed;
+		}
+
+		@Override
+		public String replacementSql(String column) {
+			return this.form.call(column, null);
+		}
+
+		@Override
+		public String condition(String column) {
+			return ((this.form == StoredForm.CHAR) ? "typeof(" + column + ") = 'text' AND " : "")
+					+ replacementSql(column) + " <> " + column + " COLLATE BINARY";
+		}
+
+		/**
+		 * The digits that a real loses were never a part of its value.
+		 */
+		@Override
+		public String conditionWithoutLoss(String column) {
+			return condition(column);
 		}
 
 	}

@@ -56,6 +56,8 @@ final class ColumnActions {
 
 	private static final Pattern BROKEN_VIEW = Pattern.compile("error in view (.*?) after drop column", Pattern.DOTALL);
 
+	private static final Pattern LITERAL = Pattern.compile("-?[\\d.]++|'[^']*+'");
+
 	private ColumnActions() {
 	}
 
@@ -116,7 +118,9 @@ final class ColumnActions {
 			return generated != null && !generated.node().has(Constraint.Option.Kind.STORED)
 					&& column.clauses().stream().noneMatch(Clause::isKey);
 		}
-		return !hasValue(column) || column.isConstantByDefault() && !column.has(Kind.FOREIGN_KEY);
+		// only a literal is stored in the form of its column
+		return !hasValue(column) || column.isConstantByDefault() && !column.has(Kind.FOREIGN_KEY)
+				&& (!column.form().isSimple() || LITERAL.matcher(String.valueOf(column.defaultValue())).matches());
 	}
 
 	private static void checkKeys(TableAlteration alteration, ColumnDraft column, boolean hasValues)

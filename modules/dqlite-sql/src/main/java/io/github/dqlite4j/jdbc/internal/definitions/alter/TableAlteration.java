@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -33,6 +35,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.definitions.rebuild.DecimalKeys;
+import io.github.dqlite4j.jdbc.internal.definitions.rebuild.FormKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.rebuild.Rebuild;
 import io.github.dqlite4j.jdbc.internal.definitions.rebuild.TableEdit;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
@@ -41,7 +44,6 @@ import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One ALTER TABLE while it runs. Its actions change a draft. That is applied with
@@ -283,6 +285,7 @@ public final class TableAlteration {
 			throw ExistingRowErrors.byRows(name(), ex);
 		}
 		new DecimalKeys(this.catalog).align(addedKeys());
+		new FormKeys(this.catalog).align(addedKeys());
 	}
 
 	private boolean hasShortcuts() throws SQLException {
@@ -351,6 +354,7 @@ public final class TableAlteration {
 		}
 		this.empty = !new Rebuild(this.catalog, stored, this.draft, this.indexes, this.conversions).run();
 		new DecimalKeys(this.catalog).align(Stream.concat(addedKeys().stream(), orphans.keySet().stream()).toList());
+		new FormKeys(this.catalog).align(addedKeys());
 		for (Map.Entry<ForeignKey, Long> key : orphans.entrySet()) {
 			parents.requireRows(key.getKey(), key.getValue());
 		}

@@ -4,6 +4,8 @@ import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Defaults;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
@@ -17,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.rebuild.DecimalKeys;
+import io.github.dqlite4j.jdbc.internal.definitions.rebuild.FormKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
@@ -24,7 +27,6 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs CREATE TABLE, together with the sequences, indexes and triggers that it declares.
@@ -77,6 +79,7 @@ public final class CreateTable {
 			StoredTable stored = catalog.get(name);
 			new DecimalKeys(catalog).align(new TableDraft(stored.object()).references());
 			new DecimalKeys(catalog).align(wide ? catalog.referencesTo(stored) : List.of());
+			new FormKeys(catalog).align(new TableDraft(stored.object()).references());
 		}
 		if (table.calculates() || !definition.constraints(Constraint.Kind.FOREIGN_KEY).isEmpty()) {
 			check(new TableDraft(catalog.get(name).object()), catalog);

@@ -81,6 +81,10 @@ public final class ColumnDraft {
 		return this.form.marked(this.type);
 	}
 
+	public void dropForm() {
+		this.form = StoredForm.NONE;
+	}
+
 	public void setType(String newType) {
 		this.type = newType;
 		this.form = StoredForm.NONE;

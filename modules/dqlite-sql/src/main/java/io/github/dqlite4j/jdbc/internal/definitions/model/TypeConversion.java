@@ -4,17 +4,19 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.KnownTypes;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a change of type does to the values of a column.
@@ -120,7 +122,8 @@ public final class TypeConversion {
 	 */
 	public static String value(ColumnDraft old, String newType) {
 		String name = Quoting.identifier(old.name());
-		if (PADDED.contains(listed(old.type())) && isText(newType) && !PADDED.contains(listed(newType))) {
+		if (old.form() == StoredForm.NONE && PADDED.contains(listed(old.type())) && isText(newType)
+				&& !PADDED.contains(listed(newType))) {
 			// the column may also hold bytes
 			return "CASE WHEN typeof(%1$s) = 'text' THEN rtrim(%1$s) ELSE %1$s END".formatted(name);
 		}

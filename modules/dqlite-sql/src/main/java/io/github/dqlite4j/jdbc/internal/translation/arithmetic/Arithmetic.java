@@ -17,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.Divisors;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.Reals;
 import io.github.dqlite4j.jdbc.internal.translation.time.CalendarTimes;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
@@ -67,8 +68,11 @@ public final class Arithmetic {
 		boolean divides = approximate && !isReal(left) && !isReal(right) && operator.equals("/");
 		String sql = plain.with(divides ? first + " * 1.0" : first,
 				Divisors.checked(context, left, operator, right, second));
-		return Value.of(sql, ResultTypes.ofArithmetic(context, left, operator, right), Form.STORED)
+		Value result = Value.of(sql, ResultTypes.ofArithmetic(context, left, operator, right), Form.STORED)
 			.softIf(approximate && !declared);
+		boolean ofReals = (Reals.isReal(left) || Reals.isReal(right)) && Reals.isRealOrFloat(context, left)
+				&& Reals.isRealOrFloat(context, right);
+		return ofReals ? Reals.calculated(context, result) : result;
 	}
 
 	/**

@@ -3,6 +3,9 @@ package io.github.dqlite4j.jdbc.internal.translation.calls;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -20,7 +23,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 
 /**
  * Chooses the rule for a call whose arguments are translated.
@@ -33,6 +36,12 @@ public record Calls(Context context, Scope scope) {
 	private static final Set<String> CALCULATIONS = Set.of("SUM", "AVG", "ROUND", "ABS", "MOD");
 
 	/**
+	 * These take any type, or have a variant for {@code char(n)} that sees its blanks.
+	 */
+	private static final Pattern PRINTING = Pattern.compile("CONCAT(_WS)?|FORMAT|ROW|OCTET_LENGTH|ARRAY_AGG|REGEXP_LIKE"
+			+ "|PG_SIMILAR|(ROW_)?TO_JSONB?|JSONB?_(BUILD_.*|(OBJECT_)?AGG)");
+
+	/**
 	 * Translate a call.
 	 * @param text the call, in which all but the name and the arguments is translated
 	 * @param search what lets it use an index, if it decides on a row
@@ -40,6 +49,10 @@ public record Calls(Context context, Scope scope) {
 	public Value translate(Expression.Call call, List<Value> given, Splice text, @Nullable IndexConditions search)
 			throws SQLException {
 		List<Value> arguments = given;
+		if (given.stream().anyMatch((value) -> value.type().form().isSimple())
+				&& PRINTING.matcher(call.name()).matches()) {
+			given.replaceAll(Texts::asShown);
+		}
 		SqlType result = ResultTypes.ofCall(this.context, call, arguments);
 		Value ofArrays = new ArrayCalls(this.context).translate(call, arguments, text, result, search);
 		if (ofArrays != null) {

@@ -28,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.DialectClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
@@ -366,6 +367,9 @@ public final class DialectCalls {
 	 */
 	private Value extreme(String function) throws SQLException {
 		List<Value> values = CommonType.unify(this.context, this.arguments);
+		if (values.size() > 1 && values.get(0).type().form() == StoredForm.PADDED) {
+			return values.get(0).derived(ignoringNull(function, values.stream().map(Value::sql).toList()));
+		}
 		Value first = Comparisons.distinct(this.context, values.get(0));
 		if (values.size() == 1) {
 			return first.picked("(" + first.sql() + ")");

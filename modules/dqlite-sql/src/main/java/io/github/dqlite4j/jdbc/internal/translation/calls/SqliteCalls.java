@@ -32,6 +32,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.Reals;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
@@ -239,6 +240,9 @@ public final class SqliteCalls {
 			// in PostgreSQL, a sum has the next wider type
 			boolean decimal = value.isBigint() && this.context.isQueryOrWrite();
 			return Value.of(write(List.of(value.sql())), decimal ? SqlType.decimal(0) : SqlType.BIGINT, Form.STORED);
+		}
+		if (sums && Reals.isReal(value)) {
+			return Reals.calculated(this.context, value.derived(write(List.of(value.sql()))));
 		}
 		if (value.is(Kind.DOUBLE) || value.is(Kind.INTEGER) && !this.context.backend().hasExactDecimals()) {
 			return Value.of(write(List.of(value.sql())), Kind.DOUBLE).softIf(value.soft());

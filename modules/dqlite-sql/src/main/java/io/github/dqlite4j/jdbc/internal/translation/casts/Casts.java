@@ -18,13 +18,13 @@ import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.Reals;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -45,9 +45,6 @@ public final class Casts {
 	private static final Pattern WITH_OWN_OPERATORS = Pattern.compile(
 			"(?i)(TSVECTOR|TSQUERY|(INT[48]|NUM|TS|TSTZ|DATE)RANGE|GEOMETRY|GEOGRAPHY|POINT|VECTOR|HSTORE|MONEY)\\b.*");
 
-	private static final Pattern WRITTEN_TYPES = Pattern.compile(
-			"(?i)(INTERVAL|INET|CIDR|MACADDR|MONEY|TIMETZ|VARBIT|(VAR)?BIT_BLOB)\\b|TIME\\b.*WITH\\s|BIT\\s*+(VARYING|\\((?!1\\)))");
-
 	private Casts() {
 	}
 
@@ -58,14 +55,13 @@ public final class Casts {
 	public static Value cast(Context context, Value given, SqlType type, Cast plain) throws SQLException {
 		Value value = Coercions.withoutTimeWord(context, given, type);
 		return switch (type.kind()) {
-			case DECIMAL -> StoredDecimals.castOf(context, value, castToDecimal(context, value, type, plain));
+			case DECIMAL -> StoredDecimals.castOf(context, value,
+					castToDecimal(context, Reals.forDecimal(context, value), type, plain));
 			case INTEGER -> Value.of(plain.of(whole(context, value, type)), castType(type), Form.STORED);
 			case TEXT -> {
-				if (value.is(Kind.BINARY) && value.column() != null) {
-					Difference.BYTES_AS_TEXT.appliesTo(value.column().fullName());
-				}
 				boolean isRespelled = value.kind().isTemporal() && !context.isForOtherEngine();
-				String text = plain.of(isRespelled ? TimeSql.text(context, value) : Texts.text(context, value));
+				String text = plain
+					.of(isRespelled ? TimeSql.text(context, value) : Texts.text(context, withoutBytes(context, value)));
 				yield Value.of((type.size() > 0) ? "substr(" + text + ", 1, " + type.size() + ")" : text, Kind.TEXT);
 			}
 			case DATE, TIME, TIMESTAMP, INSTANT -> castToTime(context, value, type);
@@ -91,6 +87,9 @@ public final class Casts {
 	 */
 	public static boolean needsExactCast(Context context, Value value, String declared) {
 		SqlType type = SqlType.declared(declared);
+		if (FormCasts.formOfCast(context, declared) != StoredForm.NONE) {
+			return true;
+		}
 		if (context.isDefinition()) {
 			return context.failsClosed() && !context.isRepeated() && (value.is(Kind.TEXT) && type.kind().isNumber()
 					|| value.is(Kind.DOUBLE) && type.kind() == Kind.INTEGER);
@@ -108,7 +107,10 @@ public final class Casts {
 	 */
 	public static Value exactCast(Context context, Value given, String declared) throws SQLException {
 		SqlType type = SqlType.declared(declared);
-		warnOfWrittenType(declared);
+		Value formed = FormCasts.cast(context, given, declared);
+		if (formed != null) {
+			return formed;
+		}
 		Value value = ClockSql.precise(context,
 				(type.kind() == Kind.INSTANT) ? given : checkedOnWrites(context, textOf(context, given), type));
 		if (isOfOtherDatabase(declared, type)) {
@@ -117,7 +119,7 @@ public final class Casts {
 		if (type.kind() == Kind.TEXT && type.size() < 0 && !declared.matches("(?i)char(acter)?")
 				&& (value.text() != null || value.is(Kind.TEXT)
 						&& (value.column() != null || value.known() != null && IpAddresses.isType(declared)))
-				&& EnumOrder.forSorting(value) == null) {
+				&& EnumOrder.forSorting(value) == null && !value.type().form().isSimple()) {
 			// an index on the column or on lower(column) still fits
 			return (value.known() != null && declared.equalsIgnoreCase("text"))
 					? Value.of(value.sql(), type, value.form()).knownAs(value.known()) : value;
@@ -183,13 +185,23 @@ public final class Casts {
 		}
 		Value same = (value.known() != null || value.column() != null) ? value : value.withSql("(" + value.sql() + ")");
 		List<String> labels = context.labels(new SqlTokens(declared).takeQualifiedName());
-		if (labels.isEmpty() && !context.isDefinition()) {
-			Difference.AS_WRITTEN.appliesTo("A cast to " + declared);
-		}
-		else if (context.isQueryOrWrite() && value.known() != null && !labels.isEmpty()) {
+		if (context.isQueryOrWrite() && value.known() != null && !labels.isEmpty()) {
 			same = same.withSql(context.derive(value, (given) -> new EnumOrder(labels).checked(given, declared)));
 		}
 		return labels.isEmpty() ? same : same.sortedBy(new EnumOrder(labels));
+	}
+
+	/**
+	 * SQLite reads bytes as UTF-8, and PostgreSQL writes their digits. Programs mean
+	 * either by a {@code BLOB}, and also keep texts in one.
+	 */
+	private static Value withoutBytes(Context context, Value value) {
+		if (!value.is(Kind.BINARY) || value.column() == null || !context.isQueryOrWrite()) {
+			return value;
+		}
+		return value.withSql("iif(typeof(%1$s) = 'blob', %2$s, %1$s)".formatted(value.sql(), context.backend()
+			.failure(SqlState.NOT_SUPPORTED, "Casting the bytes of " + value.column().fullName()
+					+ " to a text is not supported. Write encode(value, 'hex'), or value || '' to read them as UTF-8")));
 	}
 
 	private static Value textOf(Context context, Value value) throws SQLException {
@@ -284,15 +296,6 @@ public final class Casts {
 
 	private static SqlType castType(SqlType number) {
 		return (number.kind() == Kind.INTEGER) ? number : SqlType.of(number.kind());
-	}
-
-	/**
-	 * Warn of a type of PostgreSQL whose values are only texts here.
-	 */
-	public static void warnOfWrittenType(String declared) {
-		if (WRITTEN_TYPES.matcher(declared).lookingAt()) {
-			Difference.AS_WRITTEN.appliesTo("The type " + declared);
-		}
 	}
 
 	/**

@@ -27,6 +27,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.SqlLiterals;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.Reals;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
@@ -55,6 +56,9 @@ public final class Coercions {
 	 * Convert a parameter or literal in the driver.
 	 */
 	public static String known(Context context, Value value, SqlType type, String name) throws SQLException {
+		if (type.form() == StoredForm.REAL) {
+			return FormCasts.sql(context, value, type.form(), name);
+		}
 		Object literal = Objects.requireNonNull(value.known()).literal();
 		if (literal instanceof String text && (type.kind() == Kind.BINARY || type.kind() == Kind.BYTEA)) {
 			return context.derive(value, (given) -> StoredValues.bytes(text, type.kind()));
@@ -82,7 +86,8 @@ public final class Coercions {
 		if (type.isWide() || given.isWide()) {
 			context.findings().note(Feature.WIDE_DECIMAL);
 		}
-		Value value = withoutTimeWord(context, given, type);
+		Value value = withoutTimeWord(context, (type.kind() == Kind.DECIMAL) ? Reals.forDecimal(context, given) : given,
+				type);
 		if (value.known() != null) {
 			return known(context, value, type, name);
 		}
@@ -90,6 +95,9 @@ public final class Coercions {
 			return value.sql();
 		}
 		String refusing = type.copied() ? null : name;
+		if (type.form() == StoredForm.REAL || type.form().isAddress()) {
+			return FormCasts.sql(context, value, type.form(), name);
+		}
 		return switch (type.kind()) {
 			case DECIMAL -> {
 				String number = marked(context, value, type, name, decimal(context, value, type, name));
@@ -104,7 +112,8 @@ public final class Coercions {
 			case TEXT -> {
 				String text = (value.is(Form.STORED) && !context.isDefinition()) ? Texts.concatenated(context, value)
 						: Texts.stored(context, value);
-				yield (type.size() > 0) ? checked(context, text, "text", type.size(), name) : text;
+				text = (type.size() > 0) ? checked(context, text, "text", type.size(), name) : text;
+				yield (type.form() == StoredForm.CHAR && !value.is(Kind.BINARY)) ? type.form().call(text, name) : text;
 			}
 			case DATE, TIME, TIMESTAMP, INSTANT -> time(context, value, type, name, false);
 			case BOOLEAN, UUID -> (value.kind() == type.kind() && !value.type().copied()) ? value.sql()

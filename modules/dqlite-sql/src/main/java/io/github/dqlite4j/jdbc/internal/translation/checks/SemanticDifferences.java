@@ -12,19 +12,18 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.analysis.JoinedTables;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
-import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
-import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -39,12 +38,7 @@ public record SemanticDifferences(Context context) {
 
 	private static final Pattern OWN_FORMATS = Pattern.compile("%[-*\\d]*+[$IL]");
 
-	/**
-	 * Their values are stored as texts that sort differently.
-	 */
-	private static final Pattern UNORDERED_TYPES = Pattern.compile("(?i)(INTERVAL|INET|CIDR)\\b");
-
-	private static final Pattern UNCONVERTED_TYPES = Pattern.compile("(?i)(NUM|INTERVAL|MONEY)\\b");
+	private static final Pattern UNCONVERTED_TYPES = Pattern.compile("(?i)NUM\\b");
 
 	/**
 	 * Numbers, dates and UUIDs in small letters.
@@ -76,7 +70,6 @@ public record SemanticDifferences(Context context) {
 	 * The engine takes a subscript or a literal behind a value for its alias.
 	 */
 	public void inItem(Query.Item item, Expression expression) {
-		PaddedTexts.noteCast(expression);
 		String alias = new SqlTokens(item.place().sql().substring(expression.place().end(), item.place().end())).text();
 		if (alias.startsWith("[")) {
 			differs("A subscript", item.place(), "write value ->> 0 or value ->> 'key', or AS before an alias");
@@ -192,7 +185,7 @@ public record SemanticDifferences(Context context) {
 					"use json_remove or json_insert, or cast the document to a number");
 		}
 		if (BIT_OPERATORS.contains(binary.operator()) && Stream.of(left, right)
-			.anyMatch((value) -> value.column() != null
+			.anyMatch((value) -> value.type().form().isAddress() || value.column() != null
 					&& (value.is(Kind.TEXT) || value.is(Form.UNTYPED) && !value.column().declaredType().isEmpty()))) {
 			differs("The operator " + binary.operator() + " on anything but integers", binary.place(),
 					"cast both operands to bigint, or calculate in the application");
@@ -204,11 +197,9 @@ public record SemanticDifferences(Context context) {
 	 */
 	public void ordered(Expression term, Value value) {
 		Table.Column column = value.column();
-		if (column != null) {
-			Casts.warnOfWrittenType(column.declaredType());
-		}
-		if (column != null && UNORDERED_TYPES.matcher(column.declaredType()).lookingAt()) {
-			differs("The order of the type " + column.declaredType(), term.place(),
+		StoredForm form = (column != null) ? StoredForm.ofType(column.declaredType()) : value.type().form();
+		if (form == StoredForm.INET || form == StoredForm.CIDR) {
+			differs("The order of the type " + form.name().toLowerCase(Locale.ROOT), term.place(),
 					"keep a number in another column, and use that");
 		}
 		if (value.is(Kind.JSON) && !value.type().copied()
@@ -223,7 +214,6 @@ public record SemanticDifferences(Context context) {
 	 * booleans the type NUM, for which no literal is converted.
 	 */
 	public void compared(List<Expression> terms, List<Value> values, boolean orders) {
-		terms.forEach(PaddedTexts::noteCast);
 		for (int i = 0; i < values.size(); i++) {
 			Table.Column column = values.get(i).column();
 			if (orders) {
@@ -238,7 +228,6 @@ public record SemanticDifferences(Context context) {
 	}
 
 	public void inLike(Expression.Like like, Value value) {
-		PaddedTexts.noteCast(like.value());
 		if (value.is(Kind.BYTEA)) {
 			differs("LIKE on bytes", like.place(), "compare encode(value, 'hex')");
 		}

@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -12,7 +11,6 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
-import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.casts.Coercions;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
@@ -22,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
+import io.github.dqlite4j.jdbc.internal.translation.text.CharValues;
 
 /**
  * Gives values that are results of one expression, or of one column, the same type and
@@ -39,11 +38,12 @@ public final class CommonType {
 		if (ArrayValues.occurIn(given)) {
 			return ArrayValues.unify(context, given);
 		}
-		given.stream()
-			.map(Value::column)
-			.filter(Objects::nonNull)
-			.forEach((column) -> Casts.warnOfWrittenType(column.declaredType()));
-		List<Value> values = context.isDefinition() ? given : SqlLiterals.besideNumbers(given);
+		List<Value> formed = FormOperands.unified(context, given);
+		if (formed != null) {
+			return formed;
+		}
+		List<Value> trimmed = given.stream().map(CharValues::trimmed).toList();
+		List<Value> values = context.isDefinition() ? trimmed : SqlLiterals.besideNumbers(trimmed);
 		if (values.stream().anyMatch((value) -> value.is(Kind.DECIMAL))) {
 			return unifyNumbers(context,
 					DecimalSql.withAllDigits(context, values.stream().map(SqlLiterals::unquoted).toList()));

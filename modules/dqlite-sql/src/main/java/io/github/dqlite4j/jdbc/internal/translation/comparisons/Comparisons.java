@@ -11,8 +11,10 @@ import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
+import io.github.dqlite4j.jdbc.internal.schema.FormlessType;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -36,6 +38,7 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.TimeOperands;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.UnconvertedDates;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
+import io.github.dqlite4j.jdbc.internal.translation.text.CharValues;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
@@ -61,7 +64,7 @@ public final class Comparisons {
 	 * @param orders whether it asks for more than equality
 	 */
 	public static List<String> forms(Context context, List<Value> given, boolean orders) throws SQLException {
-		List<Value> operands = withValidLabels(context, given);
+		List<Value> operands = withValidLabels(context, FormOperands.compared(context, given));
 		context.timeRules().note(given);
 		EnumOrder labels = orders ? EnumOrder.forComparing(operands) : null;
 		if (labels != null) {
@@ -208,6 +211,9 @@ public final class Comparisons {
 		if (other != null && (column.is(Kind.ARRAY) || other.is(Kind.ARRAY))) {
 			throw ArrayValues.refusal("USING or NATURAL with the array " + name);
 		}
+		if (column.column() != null && FormlessType.of(column.column()) instanceof FormlessType type) {
+			throw type.refusal("USING or NATURAL with", column.column().fullName());
+		}
 		boolean differ = other != null && column.kind().isTemporal() && other.kind().isTemporal()
 				&& column.kind() != other.kind();
 		if (differ) {
@@ -225,6 +231,9 @@ public final class Comparisons {
 	 */
 	public static String group(Context context, Value value) throws SQLException {
 		PaddedTexts.noteUnseenValues(value.column());
+		if (value.type().form() == StoredForm.PADDED || FormlessType.of(value.column()) != null) {
+			return FormOperands.inOneSpelling(context, value).sql();
+		}
 		if (value.is(Form.ROW)) {
 			throw Unsupported.of("Sorting or grouping by a row", "List its columns");
 		}
@@ -296,7 +305,7 @@ public final class Comparisons {
 	public static Value distinct(Context context, Value value) throws SQLException {
 		ArrayValues.requireOneSpelling(value);
 		if (!value.is(Form.DIGITS)) {
-			return TimeSql.stored(context, value);
+			return TimeSql.stored(context, CharValues.trimmed(value));
 		}
 		String sql = group(context, value);
 		return context.backend().hasExactDecimals() ? value.withSql(sql) : Value.of(sql, value.type(), Form.STORED);

@@ -3,10 +3,12 @@ package io.github.dqlite4j.jdbc.internal.translation.comparisons;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Ranges;
@@ -14,12 +16,12 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The stored values that PostgreSQL takes for equal to a parameter or literal. A
- * {@code REAL} is stored as a double, so the {@code float} 1.7 equals all that round to
- * it. In a {@code CHAR(n)}, a text equals itself with any blanks.
+ * The stored values that PostgreSQL takes for equal to a parameter or literal, in a
+ * column without its {@link StoredForm}. Such a {@code REAL} is stored as a double, so
+ * the {@code float} 1.7 equals all that round to it. In a {@code CHAR(n)}, a text equals
+ * itself with any blanks.
  * <p>
  * For a {@code CHAR(3)}, {@code code < 'AB'} becomes
  * {@code code < iif(code BETWEEN … AND …, code, 'AB')}.
@@ -28,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * @param last that of the greatest one
  */
 public record EqualRange(String first, String last) {
-
-	private static final Pattern SINGLE_PRECISION = Pattern.compile("(?i)REAL|FLOAT4|FLOAT\\s*+\\((1?\\d|2[0-4])\\)");
 
 	/**
 	 * Return the range, or {@code null} if the comparison needs none.
@@ -41,7 +41,7 @@ public record EqualRange(String first, String last) {
 					PaddedTexts.padded(context, value, column.type().size()));
 		}
 		if (column.column() == null || !value.is(Kind.DOUBLE) || value.known() == null
-				|| !SINGLE_PRECISION.matcher(column.column().declaredType()).matches()
+				|| !column.column().lacksForm(StoredForm.REAL)
 				|| !EqualSpellings.isOther(context, value.known(), Kind.DOUBLE)) {
 			return null;
 		}

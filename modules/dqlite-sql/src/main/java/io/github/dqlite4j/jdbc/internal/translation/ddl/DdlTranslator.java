@@ -23,7 +23,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
-import io.github.dqlite4j.jdbc.internal.translation.casts.Casts;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonKeys;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -146,7 +145,6 @@ public final class DdlTranslator {
 	private void putExpressions(TableDefinition definition, Table table, Splice text) throws SQLException {
 		for (TableDefinition.Column declared : definition.columns()) {
 			Table.Column column = Objects.requireNonNull(table.column(declared.name()));
-			Casts.warnOfWrittenType(column.declaredType());
 			Expression value = declared.defaultValue();
 			if (value != null) {
 				text.put(value, this.stored.defaultValue(value, column));

@@ -5,12 +5,14 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
-import io.github.dqlite4j.jdbc.internal.analysis.RangeCheck;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
+import io.github.dqlite4j.jdbc.internal.schema.FormlessType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -31,7 +33,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WritableView;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the expressions of a new table, index or trigger the checks of a statement, so
@@ -117,7 +118,7 @@ record DefinitionCheck(Catalog catalog) {
 		}
 		for (List<String> key : table.keys()) {
 			for (String name : key) {
-				requireNoRange(table.column(name));
+				requireOneSpelling(table.column(name));
 			}
 		}
 		List<Place> ofTypes = DdlTranslator.checksOfTypes(definition);
@@ -139,7 +140,7 @@ record DefinitionCheck(Catalog catalog) {
 		}
 		for (Table.Column column : index.unique() ? table.columns() : List.<Table.Column>of()) {
 			if (index.terms().stream().anyMatch((term) -> term.uses(column.name()))) {
-				requireNoRange(column);
+				requireOneSpelling(column);
 			}
 		}
 		Expression where = index.where();
@@ -160,9 +161,9 @@ record DefinitionCheck(Catalog catalog) {
 		}
 	}
 
-	private static void requireNoRange(Table.@Nullable Column column) throws SQLException {
-		if (column != null && RangeCheck.isRange(column)) {
-			throw RangeCheck.refusal("A unique key with", column);
+	private static void requireOneSpelling(Table.@Nullable Column column) throws SQLException {
+		if (column != null && FormlessType.of(column) instanceof FormlessType type) {
+			throw type.refusal("A unique key with", column.fullName());
 		}
 	}
 

@@ -59,7 +59,7 @@ public final class UntypedOperands {
 		if (!value.is(Form.UNTYPED) || value.is(Kind.INTEGER) && !whole) {
 			return value;
 		}
-		if (!isFromCopy(value) && !declared(value).equalsIgnoreCase("MONEY") || !isCheckedOnNode(context)) {
+		if (!isFromCopy(value) || !isCheckedOnNode(context)) {
 			context.findings().doubt(problem(value), operand.place(), REMEDY);
 			return value;
 		}

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
@@ -49,10 +51,10 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
+import io.github.dqlite4j.jdbc.internal.translation.text.CharValues;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Walks the expressions of one scope, and asks the rules for their values.
@@ -170,7 +172,7 @@ public final class Expressions {
 		Value own = inherits ? value.withSql("(" + value.sql() + " COLLATE BINARY)") : value;
 		this.operands.add(own);
 		return this.documents.apply(expression,
-				this.scope.orDeferred(expression, this.indexed.withKey(expression, own)));
+				this.scope.orDeferred(expression, this.indexed.withKey(expression, CharValues.trimmed(own))));
 	}
 
 	public Context context() {

@@ -20,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.translation.calls.ArrayCalls;
 import io.github.dqlite4j.jdbc.internal.translation.calls.Calls;
 import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.FormOperands;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.PrefixRanges;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
@@ -32,6 +33,7 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
+import io.github.dqlite4j.jdbc.internal.translation.text.CharValues;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.Patterns;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
@@ -197,7 +199,8 @@ public final class Predicates {
 			if (orders && values.size() == 2 && values.get(1).is(Kind.DECIMAL) && values.get(1).known() != null) {
 				values.set(0, Calls.fraction(this.context, column.get(0), values.get(0)));
 			}
-			List<String> forms = Comparisons.forms(this.context, values, orders);
+			List<String> forms = Comparisons.forms(this.context,
+					(listed && width == 1) ? FormOperands.listed(this.context, values) : values, orders);
 			String collation = orders ? this.textOrder.collation(column, values, forms)
 					: this.textOrder.ofEquality(mark, column);
 			if (!collation.isEmpty()) {
@@ -296,6 +299,11 @@ public final class Predicates {
 		this.differences.inLike(like, value);
 		Value pattern = this.expressions.of(like.pattern());
 		Value escape = (like.escape() != null) ? this.expressions.of(like.escape()) : null;
+		if (CharValues.needsBlanks(like, value, pattern)) {
+			String padded = like(like, Texts.asShown(value), pattern, escape);
+			String prefix = CharValues.withPrefix(this.context, like, value, pattern, escape);
+			return (prefix != null) ? "(" + prefix + " AND " + padded + ")" : padded;
+		}
 		String test = like(like, value, pattern, escape);
 		IndexConditions searches = this.expressions.searches(like);
 		return (searches != null)

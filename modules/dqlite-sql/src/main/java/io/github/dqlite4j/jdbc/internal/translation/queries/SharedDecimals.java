@@ -13,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.FormOperands;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -31,6 +32,10 @@ final class SharedDecimals {
 
 	static void put(Context context, Splice text, JoinedTables.Join join, Scope scope) throws SQLException {
 		for (JoinedTables.Shared shared : join.shared()) {
+			for (Binding.Column left : shared.left()) {
+				giveForm(context, text, left, scope.value(shared.right()), scope);
+			}
+			giveForm(context, text, shared.right(), scope.value(shared.left().getFirst()), scope);
 			if (shared.left().stream().anyMatch((left) -> differ(scope.value(left), scope.value(shared.right())))) {
 				for (Binding.Column column : Stream.concat(shared.left().stream(), Stream.of(shared.right()))
 					.toList()) {
@@ -39,6 +44,18 @@ final class SharedDecimals {
 							: "CAST(" + value.sql() + " AS NUMERIC)", "");
 				}
 			}
+		}
+	}
+
+	/**
+	 * An older column is read in the form of the new one that it is joined with.
+	 */
+	private static void giveForm(Context context, Splice text, Binding.Column column, Value other, Scope scope)
+			throws SQLException {
+		String sql = FormOperands.shared(context, scope.value(column).withSql(Quoting.identifier(column.name())),
+				other);
+		if (sql != null) {
+			replace(text, column, sql, "");
 		}
 	}
 

@@ -110,6 +110,11 @@ public final class StatementEnvironment implements Environment {
 	}
 
 	@Override
+	public boolean hasEnum(String name) throws SQLException {
+		return !this.catalog.labels(name).isEmpty();
+	}
+
+	@Override
 	public boolean checksStatement() {
 		return !this.context.isDefinition();
 	}

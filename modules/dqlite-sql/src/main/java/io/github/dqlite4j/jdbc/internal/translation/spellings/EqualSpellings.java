@@ -14,10 +14,13 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -26,7 +29,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
 import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a literal or parameter find a boolean, a UUID, an IP address or a padded text that
@@ -110,7 +112,8 @@ public final class EqualSpellings {
 	}
 
 	private static boolean isAddress(Value value) {
-		return value.column() != null && IpAddresses.isType(value.column().declaredType());
+		return value.column() != null
+				&& (value.column().lacksForm(StoredForm.INET) || value.column().lacksForm(StoredForm.CIDR));
 	}
 
 	private static Set<String> addresses(Context context, Value value) throws SQLException {

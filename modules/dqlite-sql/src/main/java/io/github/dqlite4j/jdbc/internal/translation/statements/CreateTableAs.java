@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts;
-import io.github.dqlite4j.jdbc.internal.definitions.create.SchemaLookup;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
@@ -175,6 +174,10 @@ public record CreateTableAs(String schema, String name, List<Map.Entry<String, S
 	 * Return the type with which a calculated column is read as its query would be.
 	 */
 	private static String calculated(Value value) {
+		StoredForm form = value.type().form();
+		if (form.isSimple() && (form != StoredForm.CHAR || value.type().size() > 0)) {
+			return form + ((form == StoredForm.CHAR) ? "(" + value.type().size() + ")" : "");
+		}
 		return value.is(Form.UNTYPED) ? "" : switch (value.kind()) {
 			case DOUBLE -> "DOUBLE PRECISION";
 			case TEXT -> "TEXT";
@@ -188,15 +191,28 @@ public record CreateTableAs(String schema, String name, List<Map.Entry<String, S
 	}
 
 	/**
-	 * Return the statement that creates the table without rows.
+	 * Return the forms that its columns would have.
 	 */
-	public String definition(SchemaLookup surroundings) throws SQLException {
+	public List<StoredForm> forms() {
+		return this.columns.stream()
+			.map((column) -> column.getValue().form())
+			.filter((form) -> form != StoredForm.NONE)
+			.distinct()
+			.toList();
+	}
+
+	/**
+	 * Return the statement that creates the table without rows.
+	 * @param given those of the {@link #forms} that a new column gets
+	 */
+	public String definition(Set<StoredForm> given) {
 		StringJoiner definition = new StringJoiner(", ",
 				"CREATE " + (this.schema.equals("temp") ? "TEMP " : "") + "TABLE " + filled() + " (", ")");
 		for (Map.Entry<String, StoredType> column : this.columns) {
 			StoredType type = column.getValue();
-			boolean keepsForm = type.form() == StoredForm.NONE || surroundings.gives(type.form());
-			definition.add((keepsForm ? type : type.withForm(StoredForm.NONE)).definition(column.getKey()).strip());
+			definition
+				.add((given.contains(type.form()) ? type : type.withForm(StoredForm.NONE)).definition(column.getKey())
+					.strip());
 		}
 		return definition.toString();
 	}

@@ -2,23 +2,23 @@ package io.github.dqlite4j.jdbc.internal.translation.statements;
 
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the result columns that PostgreSQL gives the type {@code real}, such as
- * {@code max(weight)}. The engine holds them as doubles. In doubt a column stays a
- * double, which loses no digits.
+ * {@code max(weight)}. It is for older columns and engines, whose values have no
+ * {@link StoredForm} that says so. In doubt a column stays a double, which loses no
+ * digits.
  */
 final class SinglePrecision {
-
-	private static final Pattern TYPE = Pattern.compile("(?i)real|float4|float\\s*+\\(\\s*+(1?\\d|2[0-4])\\s*+\\)");
 
 	private static final Set<String> KEEPING_CALLS = Set.of("MIN", "MAX", "SUM", "ABS", "COALESCE", "GREATEST",
 			"LEAST");
@@ -34,14 +34,14 @@ final class SinglePrecision {
 	}
 
 	private static boolean has(Table.@Nullable Column column) {
-		return column != null && TYPE.matcher(column.declaredType()).matches();
+		return column != null && StoredForm.ofType(column.declaredType()) == StoredForm.REAL;
 	}
 
 	private static boolean has(Expression expression, Analysis analysis) {
 		Expression bare = expression.bare();
 		String cast = bare.castType();
 		if (cast != null) {
-			return TYPE.matcher(cast).matches();
+			return StoredForm.ofType(cast) == StoredForm.REAL;
 		}
 		return switch (bare) {
 			case Expression.Name name -> has(analysis.of(name).column());

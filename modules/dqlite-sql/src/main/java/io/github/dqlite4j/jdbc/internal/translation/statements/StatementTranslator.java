@@ -33,6 +33,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.StoredRows;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.Reals;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.JoinKeys;
 import io.github.dqlite4j.jdbc.internal.translation.queries.RowLimit;
@@ -41,6 +42,7 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.Sources;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.queries.WritableView;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.KeyLookups;
+import io.github.dqlite4j.jdbc.internal.translation.text.CharValues;
 import io.github.dqlite4j.jdbc.internal.translation.text.JsonbTexts;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.writes.Assignments;
@@ -147,6 +149,9 @@ public final class StatementTranslator {
 		if (interval != null) {
 			return interval;
 		}
+		if (CharValues.result(value) instanceof String padded) {
+			return padded;
+		}
 		if (value.is(Form.ROW) && value.inner() != null) {
 			return value.inner().sql();
 		}
@@ -193,7 +198,7 @@ public final class StatementTranslator {
 		EnumOrder order = EnumOrder.forSorting(value);
 		return new ResultType(type, (column != null) ? column.declaredType() : "",
 				(order != null) ? order.labels() : List.of(), label,
-				onePart && SinglePrecision.has(value, this.context.analysis()));
+				Reals.isReal(value) || onePart && SinglePrecision.has(value, this.context.analysis()));
 	}
 
 	private List<ResultColumn> insert(Statement.Insert insert) throws SQLException {

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.translation.stored;
 
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
@@ -14,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -44,6 +46,7 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.Floats;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -316,6 +319,11 @@ public final class StoredSql {
 	 */
 	public String defaultValue(Expression value, Table.Column column) throws SQLException {
 		String sql = value.place().text();
+		String number = (value instanceof Expression.Literal literal) ? literal.value() : sql;
+		if (column.type().form() == StoredForm.REAL && Decimals.parse(number) instanceof BigDecimal written) {
+			double real = (Double) Floats.real(number, column.fullName());
+			return (new BigDecimal(real).compareTo(written) == 0) ? sql : StoredDefault.of(sql, Floats.literal(real));
+		}
 		if (value instanceof Expression.Literal literal) {
 			// ADD COLUMN gives it to the rows that are there
 			String converted = ArrayValues.stored(context(Use.LITERAL_DEFAULT), SqlLiterals.value(literal),

@@ -5,7 +5,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
-import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -25,13 +24,13 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
- * Ignores the blanks at the end of a {@code CHAR(n)} in tests for equality. Values are
- * stored as they are given, so {@code code = 'AB'} becomes {@code code IN ('AB', 'AB ')}
- * for a {@code CHAR(3)}. A value that fills its column keeps the plain SQL.
+ * Ignores the blanks at the end of an older {@code CHAR(n)} in tests for equality, and
+ * those of a {@code VARCHAR} that is joined with {@linkplain CharValues a new one}. Their
+ * values are stored as they are given, so {@code code = 'AB'} becomes
+ * {@code code IN ('AB', 'AB ')} for a {@code CHAR(3)}. A value that fills its column
+ * keeps the plain SQL.
  */
 public final class PaddedTexts {
-
-	private static final Pattern PADDED = Pattern.compile("(?i)(BPCHAR|CHAR|CHARACTER)\\s*\\(.*");
 
 	/**
 	 * In a wider column, a value is looked for as it is given, trimmed and fully padded.
@@ -48,19 +47,11 @@ public final class PaddedTexts {
 	private PaddedTexts() {
 	}
 
-	public static boolean isPadded(Table.Column column) {
-		return column.type().kind() == Kind.TEXT && PADDED.matcher(column.declaredType()).matches();
-	}
-
 	/**
-	 * Warn if a result or a compared value is a cast that PostgreSQL would pad. It drops
-	 * the blanks again when it converts such a value.
+	 * Return whether a column is a {@code CHAR(n)} that may hold its blanks.
 	 */
-	public static void noteCast(Expression expression) {
-		String declared = expression.bare().castType();
-		if (declared != null && PADDED.matcher(declared).matches() && SqlType.declared(declared).size() > 1) {
-			Difference.PADDING.appliesTo("A cast to " + declared);
-		}
+	public static boolean isPadded(Table.Column column) {
+		return column.type().kind() == Kind.TEXT && column.lacksForm(StoredForm.CHAR);
 	}
 
 	/**
@@ -76,8 +67,9 @@ public final class PaddedTexts {
 	 * Return the n of a {@code CHAR(n)} whose blanks are ignored, and otherwise 0.
 	 */
 	private static int width(Context context, Value value) {
-		return (value.column() != null && !context.isInSchema() && isPadded(value.column())
-				&& value.type().size() <= WIDEST) ? Math.max(value.type().size(), 0) : 0;
+		return (value.column() != null && !context.isInSchema()
+				&& (isPadded(value.column()) || CharValues.isChar(value)) && value.type().size() <= WIDEST)
+						? Math.max(value.type().size(), 0) : 0;
 	}
 
 	/**
@@ -89,7 +81,7 @@ public final class PaddedTexts {
 			return false;
 		}
 		int width = width(context, column);
-		return width > 0 && value.is(Kind.TEXT) && value.known() != null
+		return width > 0 && !CharValues.isChar(column) && value.is(Kind.TEXT) && value.known() != null
 				&& context.arguments().leavesBlanks(value.known(), width)
 				&& !selectsPartialIndex(context, Objects.requireNonNull(column.column()), value);
 	}
@@ -122,7 +114,8 @@ public final class PaddedTexts {
 	public static boolean stayAsStored(Context context, List<Value> fields) throws SQLException {
 		Value column = fields.get(0);
 		for (Value field : fields.subList(1, fields.size())) {
-			if (apply(context, column, field) || areJoined(context, column, field)) {
+			if (apply(context, column, field)
+					|| areJoined(context, column, field) && !CharValues.isChar(column) && !CharValues.isChar(field)) {
 				Difference.PADDING.appliesTo("A comparison of rows");
 				return true;
 			}
@@ -143,12 +136,8 @@ public final class PaddedTexts {
 	 */
 	public static String padded(Context context, Value value, int length) throws SQLException {
 		return context.derive(value, (given) -> {
-			String text = TypedText.plain(given).toString();
-			int end = text.length();
-			while (end > 0 && text.charAt(end - 1) == ' ') {
-				end--;
-			}
-			return text.substring(0, end) + " ".repeat(Math.max(length - text.codePointCount(0, end), 0));
+			String text = StoredForm.withoutBlanks(TypedText.plain(given).toString());
+			return text + " ".repeat(Math.max(length - text.codePointCount(0, text.length()), 0));
 		});
 	}
 
@@ -157,7 +146,14 @@ public final class PaddedTexts {
 	 */
 	public static boolean areJoined(Context context, Value left, Value right) throws SQLException {
 		int width = Math.max(width(context, left), width(context, right));
-		return width > 0 && !FILLED_WIDTHS.contains(width) && isPlainText(context, left) && isPlainText(context, right);
+		Value other = CharValues.isChar(left) ? right : CharValues.isChar(right) ? left : null;
+		if (other != null && (CharValues.isChar(other) || other.column() == null || keepsBlanks(other))) {
+			return false;
+		}
+		// an older char(1) holds a blank where a new one is empty
+		boolean isMixed = other != null && other.column() != null && isPadded(other.column());
+		return width > 0 && (isMixed || !FILLED_WIDTHS.contains(width)) && isPlainText(context, left)
+				&& isPlainText(context, right);
 	}
 
 	private static boolean isPlainText(Context context, Value value) throws SQLException {

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Backend;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -16,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.numbers.Reals;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
@@ -73,6 +75,15 @@ public final class Texts {
 	}
 
 	/**
+	 * Return a value for a function such as {@code concat}, which takes any type and
+	 * prints it as a result would show it.
+	 */
+	public static Value asShown(Value value) {
+		return (CharValues.isChar(value) || value.type().form().isAddress())
+				? Value.of(CharValues.padded(value), Kind.TEXT).from(value.origin()) : value;
+	}
+
+	/**
 	 * Return whether a value is an instant of a series, which is always written in the
 	 * zone of the JVM.
 	 */
@@ -92,6 +103,17 @@ public final class Texts {
 		}
 		if (value.is(Kind.BYTEA)) {
 			return "iif(" + value.sql() + " IS NULL, NULL, '\\x' || lower(hex(" + value.sql() + ")))";
+		}
+		if (value.type().form() == StoredForm.PADDED) {
+			return CharValues.trimmed(value).sql();
+		}
+		if (value.type().form() == StoredForm.INET) {
+			// unlike a result, the text of an address always has its mask
+			return "((%1$s) || iif(instr(%1$s, '/'), '', iif(instr(%1$s, ':'), '/128', '/32')))".formatted(value.sql());
+		}
+		if (value.is(Kind.DOUBLE) && context.target().hasForms()) {
+			return (Reals.isRealOrFloat(context, value) ? "dqlite_real_text(" : "dqlite_double_text(") + value.sql()
+					+ ")";
 		}
 		if (value.is(Kind.DOUBLE) && (context.isQueryOrWrite() || value.soft())) {
 			if (context.isQueryOrWrite() && !value.origin().has(Trait.VOLATILE)) {

@@ -8,17 +8,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
@@ -38,8 +43,6 @@ import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
-import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores values in the columns of a table.
@@ -118,11 +121,11 @@ public final class Assignments {
 		if (value.column() == null && column.declaredType().equalsIgnoreCase("BINARY(16)")
 				&& (value.origin().node() instanceof Expression.Literal && value.is(Kind.BINARY)
 						|| value.origin().node() instanceof Expression.Call call && call.name().equals("UNHEX"))) {
-			Difference.UUID_AS_BYTES.appliesTo(column.fullName());
+			requireNoKey(column);
 		}
 		// a key may hold the literal as it is written
 		Value written = (value != given && given.known() != null) ? value.knownAs(given.known()) : value;
-		String sql = ArrayValues.stored(this.context, value, column.type(), column.fullName());
+		String sql = ArrayValues.stored(this.context, value, writtenType(column), column.fullName());
 		this.spellings.note(column, written, sql);
 		if (!needsValue(column) || value.known() != null && value.known().literal() != null
 				|| value.origin().node() instanceof Expression.Call call && call.name().equals("NEXTVAL")) {
@@ -138,13 +141,53 @@ public final class Assignments {
 				: this.context.backend().required(sql, SqlState.NOT_NULL_VIOLATION, message);
 	}
 
-	private Slot.Conversion conversion(Table.Column column) {
-		StoredValues stored = new StoredValues(column.type(), column.fullName(), true);
+	/**
+	 * Scripts for MySQL write a UUID as 16 bytes, and the driver stores a Java one as its
+	 * text. Keys and joins would tell them apart.
+	 */
+	private void requireNoKey(Table.Column column) throws SQLException {
+		if (column.use() != Table.Use.NONE || parentOf(column) != null) {
+			throw Unsupported.of(
+					"A literal of bytes for the key " + column.fullName() + ", where a UUID is stored as its text,",
+					"Write the text of the UUID, or declare a column for other bytes as BYTEA");
+		}
+	}
+
+	/**
+	 * Return the type in which a column is written. One without a form takes that of the
+	 * column that it refers to, because the engine compares what is stored.
+	 */
+	private SqlType writtenType(Table.Column column) throws SQLException {
+		SqlType type = column.type();
+		boolean mayDiffer = type.form() == StoredForm.NONE
+				&& (type.kind() == Kind.TEXT || column.lacksForm(StoredForm.REAL));
+		Table.Column parent = mayDiffer ? parentOf(column) : null;
+		return (parent != null && parent.type().form().isSimple() && parent.type().kind() == type.kind())
+				? type.withForm(parent.type().form()) : type;
+	}
+
+	private Table.@Nullable Column parentOf(Table.Column column) throws SQLException {
+		for (Constraint key : (this.table != null) ? this.table.foreignKeys() : List.<Constraint>of()) {
+			for (int i = 0; i < key.columns().size(); i++) {
+				if (key.columns().get(i).equalsIgnoreCase(column.name())
+						&& key.detail() instanceof Constraint.Reference reference
+						&& this.context.table(null, reference.parent().text()) instanceof Table parent) {
+					List<String> targets = reference.parentColumns().isEmpty() ? parent.key(null)
+							: reference.parentColumns().stream().map(Identifier::text).toList();
+					return (i < targets.size()) ? parent.column(targets.get(i)) : null;
+				}
+			}
+		}
+		return null;
+	}
+
+	private Slot.Conversion conversion(Table.Column column) throws SQLException {
+		StoredValues stored = new StoredValues(writtenType(column), column.fullName(), true);
 
 		if (column.type().kind() == Kind.BOOLEAN) {
 			return (value) -> withoutCode(column, value, stored.apply(value));
 		}
-		if (IpAddresses.isType(column.declaredType())) {
+		if (column.lacksForm(StoredForm.INET) || column.lacksForm(StoredForm.CIDR)) {
 			return (value) -> {
 				if (value instanceof byte[]) {
 					Difference.ADDRESS_AS_BYTES.appliesTo(column.fullName());
