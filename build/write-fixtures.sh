@@ -97,7 +97,7 @@ else
 	write development development $app ticks versions
 	case $release in
 		a30166f2 | 80178aee) write log failover gap receipt kill ;;
-		*) write log failover receipt kill && write log ceilings ceilings kill ;;
+		*) write log failover receipt kill && write log ceilings ceilings kill && write snapshots functions functions ticks ;;
 	esac
 	for fixture in pages changes changes-archive waiting-notes; do
 		run LargeDataWriter fixtures/$fixture

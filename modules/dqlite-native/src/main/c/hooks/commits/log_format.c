@@ -11,6 +11,10 @@
 uint64_t log_format_of(struct dqlite_node *node)
 {
 	const uint32_t version = database_pages_user_version(&node->vfs, ".cluster");
+	if (version < node->config.limits.founding_log_format) {
+		return node->config.limits.founding_log_format;
+	}
+	node->config.limits.founding_log_format = 0;
 	return version != 0 ? version : FIRST_LOG_FORMAT;
 }
 

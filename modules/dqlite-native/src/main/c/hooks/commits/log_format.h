@@ -4,6 +4,8 @@
 /*
  * Says which kinds of entries a leader may write. The format of a cluster is the user_version of its database ".cluster", which
  * the leader's Java side raises when all members know the next one. That is an ordinary commit, so logs and snapshots carry it.
+ *
+ * The founder of a cluster uses the format that it is about to commit, so no member and no definition meets an older one.
  */
 
 #include <stdbool.h>

@@ -25,6 +25,7 @@ int dqlite_node_set_limit(dqlite_node *node, const char *name, uint64_t value)
 		{ "keepalive", &limits->keepalive },
 		{ "lost-writer-timeout", &limits->lost_writer_timeout },
 		{ "shared-commit", &limits->shared_commit },
+		{ "founding-log-format", &limits->founding_log_format },
 		{ "processors", &limits->processors },
 	};
 	for (size_t i = 0; i < sizeof known / sizeof *known; i++) {

@@ -24,6 +24,7 @@ struct node_limits {
 	uint64_t lost_writer_timeout;
 	uint64_t processors; /* that slow queries share; 0 counts as 1 */
 	uint64_t shared_commit; /* whether transactions share entries of the log */
+	uint64_t founding_log_format; /* see log_format.h */
 };
 
 /*

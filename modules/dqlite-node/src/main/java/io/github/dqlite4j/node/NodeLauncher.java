@@ -4,7 +4,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.github.dqlite4j.client.internal.ClusterIdentity;
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.directory.ClusterFile;
@@ -25,8 +29,6 @@ import io.github.dqlite4j.node.internal.transport.PeerDialer;
 import io.github.dqlite4j.node.internal.transport.TcpAddress;
 import io.github.dqlite4j.node.internal.transport.TlsTransport;
 import io.github.dqlite4j.node.internal.transport.Transport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates and starts nodes of the engine. Cleans up if the start fails.
@@ -119,15 +121,19 @@ final class NodeLauncher {
 
 	/**
 	 * A node that is about to join takes no data from a cluster that still lists its
-	 * address.
+	 * address. One that founds a cluster has the newest log format from its first
+	 * request.
 	 */
-	private static void setCluster(NativeNode node, Path directory, NodeIdentity identity) {
+	private static void setCluster(NativeNode node, Path directory, NodeIdentity identity) throws NativeException {
 		ClusterIdentity cluster = new ClusterFile(directory).identity();
 		if (cluster == null && identity.state() == State.CREATED && identity.id() != NodeIdentity.FOUNDER) {
 			node.awaitCluster();
 		}
 		else {
 			node.setCluster(cluster);
+		}
+		if (cluster != null && identity.state() == State.CREATED && identity.id() == NodeIdentity.FOUNDER) {
+			node.setLimit("founding-log-format", LogFormat.BUNDLED);
 		}
 	}
 

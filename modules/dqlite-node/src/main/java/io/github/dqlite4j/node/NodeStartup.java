@@ -5,6 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.github.dqlite4j.client.internal.Build;
 import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.net.Deadline;
@@ -59,9 +63,7 @@ import io.github.dqlite4j.node.internal.transport.RaftCallers;
 import io.github.dqlite4j.node.internal.transport.RestoreNotice;
 import io.github.dqlite4j.node.internal.transport.TlsTransport;
 import io.github.dqlite4j.node.internal.transport.Transport;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.github.dqlite4j.protocol.Response;
 
 /**
  * Starts the node in a data directory. Checks what it can before it calls the engine, and
@@ -404,7 +406,7 @@ final class NodeStartup {
 		}
 		LeaderTakeover takeover = new LeaderTakeover(identity, own, this.directory.path(), membership, transport,
 				indexes::afterOldLeader);
-		takeover.atStart();
+		Response.Leader named = takeover.atStart().orElse(null);
 		cluster.replicate(identity.id(), own);
 		RoleKeeper roles = new RoleKeeper(identity.id(), this.settings.rolePolicy(),
 				new NodeClient(own, ASSIGN_TIMEOUT), transport);
@@ -414,6 +416,7 @@ final class NodeStartup {
 		StatisticsKeeper statistics = new StatisticsKeeper(identity.id(), own);
 		boolean serves = false;
 		try {
+			agent.awaitLogFormat(named, deadline);
 			agent.start();
 			indexes.atStart(deadline);
 			statistics.start();

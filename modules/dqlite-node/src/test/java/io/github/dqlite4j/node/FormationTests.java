@@ -16,9 +16,18 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.directory.ClusterFile;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity;
 import io.github.dqlite4j.node.internal.engine.EngineLoader;
 import io.github.dqlite4j.node.internal.engine.NativeNode;
@@ -30,12 +39,6 @@ import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.RepetitionInfo;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -129,6 +132,22 @@ class FormationTests {
 				.isThrownBy(() -> builder(addresses.get(0), addresses).joinTimeout(Duration.ofSeconds(1)).start())
 				.satisfies((ex) -> assertThat(ex.problem()).as("%s answers", fresh)
 					.contains("these did not answer: {" + addresses.get(2)));
+		}
+	}
+
+	/**
+	 * Others can join, and clients can define tables, as soon as the engine listens.
+	 */
+	@Test
+	void founderHasTheNewestLogFormatBeforeItsFirstCommit() throws Exception {
+		String address = FreePort.address();
+		new ClusterFile(this.directory).begin(true);
+		NodeIdentity identity = new NodeIdentity(NodeIdentity.FOUNDER, address, false, NodeIdentity.State.CREATED);
+		try (NativeNode founder = new NodeLauncher(EngineLoader.shared().load(null), NodeOptions.of(this.directory),
+				new PlainTransport())
+			.launch(this.directory, identity, TcpAddress.resolve(address))) {
+			assertThat(new NodeClient(TcpAddress.resolve(address), Duration.ofSeconds(30)).logFormat().current())
+				.isEqualTo(LogFormat.BUNDLED);
 		}
 	}
 

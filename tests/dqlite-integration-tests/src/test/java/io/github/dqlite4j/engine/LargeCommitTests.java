@@ -208,7 +208,7 @@ class LargeCommitTests {
 	void refusesAMemberThatDoesNotNameTheFormat() throws Exception {
 		try (RawClient client = new RawClient(nodes.leader().address())) {
 			assertThat(client.request(12, RawClient.words(77), RawClient.text("127.0.0.1:1"))).contains("failure 1 ",
-					"knows only the log format 1", "switched to format 3");
+					"knows only the log format 1", "switched to format 4");
 		}
 		assertThat(nodes.administration().members()).hasSize(1);
 	}

@@ -13,15 +13,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
-import io.github.dqlite4j.client.Cluster;
-import io.github.dqlite4j.client.internal.FailoverCounts;
-import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
-import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.testing.Awaiting;
-import io.github.dqlite4j.testing.NodeProcess;
-import io.github.dqlite4j.testing.Nodes;
-import io.github.dqlite4j.testing.ProxiedCluster;
-import io.github.dqlite4j.testing.Sql;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -29,6 +20,22 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
+
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.internal.FailoverCounts;
+import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
+import io.github.dqlite4j.client.internal.LogFormat;
+import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.node.internal.membership.OwnCluster;
+import io.github.dqlite4j.node.internal.transport.NodeSession;
+import io.github.dqlite4j.node.internal.transport.TcpAddress;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.ProxiedCluster;
+import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -65,6 +72,12 @@ abstract class ReplayCluster {
 	@BeforeAll
 	void startCluster() throws Exception {
 		this.proxied = new ProxiedCluster(this.nodes, 3);
+		// a bare node does not switch by itself
+		try (NodeSession session = new NodeSession(TcpAddress.resolve(this.proxied.cluster().leader().address()),
+				Awaiting.SOON)) {
+			session.ask(Request.openClusterDatabase(), Response.Empty.class);
+			OwnCluster.setLogFormat(session, LogFormat.BUNDLED);
+		}
 	}
 
 	@AfterAll

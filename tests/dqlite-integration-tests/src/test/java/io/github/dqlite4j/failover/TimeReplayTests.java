@@ -3,8 +3,6 @@ package io.github.dqlite4j.failover;
 import java.sql.PreparedStatement;
 import java.util.List;
 
-import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
-import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,6 +10,10 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,6 +47,14 @@ class TimeReplayTests extends ReplayCluster {
 			"INSERT INTO job (name, due) SELECT 'k', now() + interval '1 hour' WHERE (SELECT count(*) FROM job) < 9" })
 	void conditionalInsertGoesOnIfItsConditionHolds(String statements) throws Exception {
 		run(statements.split(";"));
+		assertSameRowsAfter(OTHER);
+	}
+
+	@Test
+	void triggerGetsTheSameTimeAndZoneOnTheNextLeader() throws Exception {
+		meanwhile(SqlParser.verbatim("CREATE TRIGGER stamp AFTER INSERT ON job BEGIN UPDATE job"
+				+ " SET at = dqlite_transaction_time(), n = length(dqlite_session_zone()) WHERE id = new.id; END"));
+		run("SELECT now()", "INSERT INTO job (name) VALUES ('k')");
 		assertSameRowsAfter(OTHER);
 	}
 

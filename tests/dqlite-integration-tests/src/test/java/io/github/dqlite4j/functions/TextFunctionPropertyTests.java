@@ -2,11 +2,13 @@ package io.github.dqlite4j.functions;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Locale;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.github.dqlite4j.jdbc.internal.functions.RegexProgram;
 import io.github.dqlite4j.jdbc.internal.values.Words;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,6 +31,21 @@ class TextFunctionPropertyTests {
 		for (int i = 0; i < ROUNDS; i++) {
 			nodes.values("SELECT dqlite_reverse(?1), dqlite_initcap(?1, ?2)", r.mostly(r.text("aZ1 _ßǅȺⱥİ中𐐀😀", 12)),
 					r.mostly(damaged(Words.characters())));
+		}
+	}
+
+	/**
+	 * The texts share their beginning, because the engine has a short way for that.
+	 */
+	@Test
+	void collationsAgree() throws IOException {
+		RandomValues r = this.random;
+		String characters = "aAbBlLkKiI_ 1\u0001\u0301\u0306·éÉиИ\u212aİß中😀";
+		for (int i = 0; i < 10 * ROUNDS; i++) {
+			String start = r.text(characters, 3);
+			String collate = " COLLATE dqlite_" + r.oneOf("unicode", "unicode_nocase", "citext");
+			nodes.values("SELECT ?1 < ?2" + collate + ", ?1 = ?2" + collate, start + r.text(characters, 3),
+					r.oneOf(start, start.toUpperCase(Locale.ROOT)) + r.text(characters, 3));
 		}
 	}
 

@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,10 +21,20 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.DqliteNodeMain;
 import io.github.dqlite4j.node.NodeKey;
@@ -36,14 +47,6 @@ import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.LeashedMain;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -109,24 +112,46 @@ class UpgradeCheck {
 	}
 
 	@Test
-	void supportsThePreviousVersionInANewCluster() throws Exception {
+	void newClusterRefusesThePreviousVersion() throws Exception {
 		try (DqliteNode founder = DqliteNode.builder(this.directory.resolve("founder")).diskReserve(0).start()) {
-			Sql.execute("jdbc:dqlite://" + founder.address() + "/app", "CREATE TABLE t AS SELECT 7 AS id");
-			for (String version : List.of(PREVIOUS_VERSION, THIS_VERSION)) {
-				this.instances.add(NodeProcess.launch(program(version, DqliteNodeMain.class),
-						this.directory.resolve("member" + this.instances.size()),
-						List.of("--address", FreePort.address(), "--join", founder.address())));
-			}
-			this.instances.forEach(NodeProcess::awaitReady);
-			ClusterAdministration cluster = new ClusterAdministration(List.of(NodeAddress.parse(founder.address())),
-					Duration.ofSeconds(30));
-			assertThat(cluster.members()).hasSize(3);
+			assertRefusesThePreviousVersion(founder.address());
+		}
+	}
+
+	@Test
+	void supportsDefinitionsWithOurFunctionsAfterTheLastMember() throws Exception {
+		ClusterAdministration cluster = start(3);
+		String all = String.join(",", this.instances.stream().map(NodeProcess::address).toList());
+		String index = SqlParser.verbatim("CREATE UNIQUE INDEX person_name ON person (dqlite_lower(name))");
+		try (Connection connection = connect(all, "people")) {
+			Sql.execute(connection, "CREATE TABLE person (name TEXT)", "INSERT INTO person VALUES ('émile')");
+			upgrade(this.instances.get(0));
+			upgrade(this.instances.get(1));
 			for (NodeInfo member : cluster.members()) {
 				makeLeader(cluster, member);
-				assertThat(Sql.rows("jdbc:dqlite://" + member.address() + "/app", "SELECT id FROM t"))
-					.containsExactly("7");
+				assertThatThrownBy(() -> Sql.execute(connection, index)).as("while %s leads", member)
+					.hasMessageContainingAll("dqlite_lower", "Finish the rolling upgrade first");
+			}
+			upgrade(this.instances.get(2));
+			Awaiting.until("the definition is accepted", () -> {
+				Sql.execute(connection, index);
+				return true;
+			});
+			for (NodeInfo member : cluster.members()) {
+				makeLeader(cluster, member);
+				assertThatThrownBy(() -> Sql.execute(connection, "INSERT INTO person VALUES ('Émile')"))
+					.isInstanceOf(SQLIntegrityConstraintViolationException.class);
 			}
 		}
+		assertRefusesThePreviousVersion(all);
+	}
+
+	private void assertRefusesThePreviousVersion(String members) throws IOException {
+		NodeProcess late = NodeProcess.launch(program(PREVIOUS_VERSION, DqliteNodeMain.class),
+				this.directory.resolve("late"),
+				List.of("--address", FreePort.address(), "--join", members, "--join-timeout", "10s"));
+		this.instances.add(late);
+		Awaiting.until("the previous version is refused", () -> late.log().contains("knows only the log format 3"));
 	}
 
 	@Test

@@ -49,7 +49,7 @@ class WaitingSwitchTests {
 					Health health = indicator.health();
 					assertThat(health.getStatus()).isEqualTo(Status.UP);
 					assertThat(health.getDetails().get("upgrade")).asString()
-						.contains("from log format 1 to 3 waits for " + silent + " (does not respond).")
+						.contains("from log format 1 to 4 waits for " + silent + " (does not respond).")
 						.isEqualTo(context.getBean(DqliteEndpoint.class).cluster().upgrade());
 					cluster.remove(2);
 					Awaiting.until("nothing waits", () -> !indicator.health().getDetails().containsKey("upgrade"));

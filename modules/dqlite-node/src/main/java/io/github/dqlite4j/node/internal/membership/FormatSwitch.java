@@ -3,9 +3,16 @@ package io.github.dqlite4j.node.internal.membership;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.internal.transport.NodeClient;
 import io.github.dqlite4j.node.internal.transport.NodeEndpoint;
 import io.github.dqlite4j.node.internal.transport.NodeSession;
 import io.github.dqlite4j.node.internal.transport.Transport;
@@ -13,8 +20,6 @@ import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Switches the cluster to a newer {@link LogFormat} once every member can read it, while
@@ -31,6 +36,8 @@ final class FormatSwitch {
 	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final Duration PAUSE = Duration.ofSeconds(2);
+
+	private static final Duration POLL = Duration.ofMillis(20);
 
 	private final long id;
 
@@ -75,6 +82,45 @@ final class FormatSwitch {
 			logger.debug("The dqlite node at {} has not switched the format of the log: {}", this.own, ex.getMessage());
 		}
 		this.pause = Deadline.within(PAUSE);
+	}
+
+	/**
+	 * Let a switch happen that has waited for this node, before its start ends. The
+	 * migrations of its application may need the new format. This gives up at once if
+	 * there is no leader, or another member is old or silent.
+	 * @param named the leader according to the others, since a spare knows none itself
+	 * @param deadline when to stop waiting for another leader to switch
+	 */
+	void awaitAtStart(Response.@Nullable Leader named, Deadline deadline) {
+		try {
+			NodeClient self = new NodeClient(this.own, ANSWER_TIMEOUT);
+			LogFormat format = self.logFormat();
+			Response.Leader known = self.leader();
+			Response.Leader leader = (known.isKnown() || named == null) ? known : named;
+			if (format.current() >= format.newest() || !leader.isKnown()) {
+				return;
+			}
+			if (leader.id() == this.id) {
+				advance(self.members());
+			}
+			else {
+				await(new NodeClient(this.transport.endpointOf(NodeAddress.parse(leader.address())), ANSWER_TIMEOUT),
+						deadline.earlier(Deadline.within(PAUSE.plus(ANSWER_TIMEOUT))));
+			}
+		}
+		catch (IOException ex) {
+			logger.debug("The dqlite node at {} does not wait for the format of the log: {}", this.own,
+					ex.getMessage());
+		}
+	}
+
+	private void await(NodeClient leader, Deadline deadline) throws IOException {
+		LogFormat format = leader.logFormat();
+		if (format.current() < format.newest() && commonFormat(format, leader.members()) > format.current()) {
+			while (leader.logFormat().equals(format) && !deadline.isOver() && !Thread.currentThread().isInterrupted()) {
+				LockSupport.parkNanos(POLL.toNanos());
+			}
+		}
 	}
 
 	/**

@@ -86,8 +86,9 @@ public final class LeaderTakeover {
 	/**
 	 * Take over leadership if necessary, before the node is used. A failure is logged and
 	 * does not prevent the start.
+	 * @return the leader that the other nodes have named, if any
 	 */
-	public void atStart() {
+	public Optional<Response.Leader> atStart() {
 		Deadline deadline = Deadline.within(START_TIMEOUT);
 		while (true) {
 			try {
@@ -95,13 +96,13 @@ public final class LeaderTakeover {
 				if (leader.isPresent()) {
 					from(leader.get());
 				}
-				return;
+				return leader;
 			}
 			catch (IOException ex) {
 				if (deadline.isOver() || Thread.currentThread().isInterrupted()) {
 					logger.warn("The dqlite node at {} could not take over leadership and will try again later: {}",
 							this.identity.address(), ex.getMessage());
-					return;
+					return Optional.empty();
 				}
 				LockSupport.parkNanos(RETRY_PAUSE.toNanos());
 			}

@@ -13,6 +13,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -23,9 +27,6 @@ import io.github.dqlite4j.node.internal.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The background thread of a running node. Keeps the list of members up to date, assigns
@@ -131,6 +132,15 @@ public final class NodeAgent implements AutoCloseable {
 
 	public Membership membership() {
 		return this.membership;
+	}
+
+	/**
+	 * Before {@link #start()}: wait for a switch of the log format that is due.
+	 * @param named the leader according to the other nodes, or {@code null}
+	 * @param deadline when to give up
+	 */
+	public void awaitLogFormat(Response.@Nullable Leader named, Deadline deadline) {
+		this.format.awaitAtStart(named, deadline);
 	}
 
 	public void start() {

@@ -100,8 +100,9 @@ public final class OwnCluster {
 
 	/**
 	 * Insert the identity.
-	 * @param isNew whether the cluster has just been founded or recovered. A node that is
-	 * still alone then also switches to its newest log format, which saves a commit
+	 * @param isNew whether the cluster has just been founded or recovered. A founder then
+	 * also commits the log format with which it has begun, and a node that is alone
+	 * switches to its newest one
 	 */
 	private static ClusterIdentity insert(NodeSession session, ClusterIdentity proposed, boolean isNew)
 			throws IOException {
@@ -110,10 +111,10 @@ public final class OwnCluster {
 		session.ask(Request.execute(TABLE, Parameters.NONE), Response.Result.class);
 		session.ask(Request.execute("INSERT OR " + (isNew ? "REPLACE" : "IGNORE") + " INTO identity VALUES (1, ?, ?)",
 				Parameters.of(proposed.value(), proposed.predecessor())), Response.Result.class);
-		LogFormat format = session.logFormat();
-		if (isNew && format.newest() > format.current()
-				&& session.ask(Request.members(), Response.Members.class).nodes().size() == 1) {
-			setLogFormat(session, format.newest());
+		if (isNew) {
+			LogFormat format = session.logFormat();
+			boolean isAlone = session.ask(Request.members(), Response.Members.class).nodes().size() == 1;
+			setLogFormat(session, isAlone ? format.newest() : format.current());
 		}
 		session.ask(Request.execute("COMMIT", Parameters.NONE), Response.Result.class);
 		RowBatch row = session.ask(Request.query("SELECT value, predecessor FROM identity", Parameters.NONE),

@@ -2,8 +2,17 @@ package io.github.dqlite4j.node.internal.membership;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 import java.util.List;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.LogFormat;
@@ -20,13 +29,10 @@ import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.FreePort;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for the switch of the log format. {@code UpgradeCheck} has those with the
@@ -36,6 +42,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class FormatSwitchTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+	private static final String INDEX = "CREATE UNIQUE INDEX i ON t (dqlite_lower(n))";
 
 	@TempDir
 	private Path directory;
@@ -61,6 +69,52 @@ class FormatSwitchTests {
 	@Test
 	void newClusterHasTheNewestFormatAtOnce() throws IOException {
 		assertThat(this.client.logFormat()).isEqualTo(new LogFormat(LogFormat.BUNDLED, LogFormat.BUNDLED));
+	}
+
+	@Test
+	void definitionWithOurFunctionsWaitsForTheSwitch() throws Exception {
+		restartWithoutRoles();
+		this.cluster.add(2, NodeAddress.parse(FreePort.address()));
+		goBackToTheFirstFormat();
+		try (Connection open = DriverManager.getConnection(url())) {
+			Sql.execute(open, "CREATE TABLE t (n TEXT)", "CREATE TEMP TABLE own (n TEXT COLLATE dqlite_unicode)",
+					"CREATE TABLE copy AS SELECT dqlite_lower(n) AS n FROM t");
+			for (String definition : List.of(INDEX, "ALTER TABLE t ADD m TEXT COLLATE dqlite_citext",
+					"CREATE TRIGGER r AFTER INSERT ON t BEGIN SELECT dqlite_session_zone(); END")) {
+				assertThatExceptionOfType(SQLFeatureNotSupportedException.class)
+					.isThrownBy(() -> Sql.execute(open, definition))
+					.withMessageMatching("The definition needs dqlite_\\w+, .*Finish the rolling upgrade first.*");
+			}
+			this.cluster.remove(2);
+			assertThat(formatAfterAnAttempt()).isEqualTo(LogFormat.BUNDLED);
+			Sql.execute(open, INDEX);
+		}
+	}
+
+	@Test
+	void startOfAnUpgradedNodeEndsAfterTheSwitch() throws Exception {
+		goBackToTheFirstFormat();
+		restartWithoutRoles();
+		assertThat(this.client.logFormat().current()).isEqualTo(LogFormat.BUNDLED);
+	}
+
+	@Test
+	void startOfTheLastUpgradedMemberEndsAfterTheSwitch() throws Exception {
+		this.leader.close();
+		String address = FreePort.address();
+		this.leader = builder("leader").join(List.of(address)).voters(1).standbys(0).start();
+		DqliteNode.Builder last = builder("last").address(address)
+			.join(List.of(this.leader.address()))
+			.voters(1)
+			.standbys(0);
+		last.start().close();
+		goBackToTheFirstFormat();
+		this.leader.close();
+		this.leader = builder("leader").join(List.of(address)).voters(1).standbys(0).start();
+		assertThat(this.client.logFormat().current()).isOne();
+		try (DqliteNode started = last.start()) {
+			assertThat(this.client.logFormat().current()).isEqualTo(LogFormat.BUNDLED);
+		}
 	}
 
 	@Test
@@ -93,6 +147,10 @@ class FormatSwitchTests {
 			assertThat(this.client.members()).extracting(NodeInfo::role)
 				.containsExactly(NodeRole.VOTER, NodeRole.SPARE, NodeRole.SPARE);
 		}
+	}
+
+	private String url() {
+		return "jdbc:dqlite://" + this.leader.address() + "/app?verbatim=true";
 	}
 
 	private void restartWithoutRoles() throws IOException {

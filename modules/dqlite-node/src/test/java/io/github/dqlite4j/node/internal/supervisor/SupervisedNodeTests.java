@@ -2,16 +2,18 @@ package io.github.dqlite4j.node.internal.supervisor;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.List;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.Sql;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -36,6 +38,18 @@ class SupervisedNodeTests {
 			assertThat(node.state().problem()).contains("process " + pid, "by signal 6");
 			assertThat(node.state().pid()).isNotEqualTo(pid);
 			assertThat(Sql.number(url(node), "SELECT count(*) FROM t")).isOne();
+		}
+	}
+
+	@Test
+	void callsFunctionsInJavaWithinItsHeap() throws Exception {
+		try (SupervisedNode node = start()) {
+			String verbatim = url(node) + "?verbatim=true";
+			String length = "SELECT length(dqlite_jsonb('\"' || printf('%%.*c', %d, 'x') || '\"', NULL))";
+			assertThat(Sql.number(verbatim, length.formatted(5_000_000))).isEqualTo(5_000_002);
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> Sql.number(verbatim, length.formatted(9_000_000)))
+				.withMessageContaining("too large for dqlite_jsonb");
 		}
 	}
 
