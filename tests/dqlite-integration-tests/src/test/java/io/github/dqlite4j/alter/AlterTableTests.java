@@ -123,7 +123,8 @@ class AlterTableTests {
 		Connection connection = node.connect();
 		Sql.execute(connection, FAMILY);
 		try (PreparedStatement single = connection.prepareStatement("alter table p add a int, add b int");
-				PreparedStatement batch = connection.prepareStatement("alter table p alter n type text");
+				PreparedStatement batch = connection
+					.prepareStatement("alter table p drop constraint p_n_check, alter n type text");
 				Statement texts = connection.createStatement()) {
 			assertThat(single.executeUpdate()).isZero();
 			batch.addBatch();
@@ -142,7 +143,7 @@ class AlterTableTests {
 		Sql.execute(connection, FAMILY);
 		List<String> before = content(connection);
 		connection.setAutoCommit(false);
-		Sql.execute(connection, "alter table p alter n type text, add at timestamp default current_timestamp",
+		Sql.execute(connection, "alter table p alter n type numeric(9,2), add at timestamp default current_timestamp",
 				"drop table p cascade");
 		connection.rollback();
 		assertThat(content(connection)).isEqualTo(before);

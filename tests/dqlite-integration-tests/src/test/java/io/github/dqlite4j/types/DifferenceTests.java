@@ -61,10 +61,6 @@ class DifferenceTests {
 			update item set created = ?[instant 2024-03-01T10:00:00Z]             | item.created: An instant
 			update item set created = ?[offset 2024-03-01T03:00Z]                 | item.created: An instant
 			create table t (n num); select sum(n) from t                          | t.n: Fractions
-			create table t (a text check (a ~ '[[:alpha:]]'))                     | know only ASCII
-			create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters
-			create table t (a numeric, b numeric generated always as (a / 3) stored) | decimals with 15 digits
-			create table t (at timestamp check (at <= now()))                     | local times in UTC
 			insert into land (code) values (?[text de])                           | land.code: This older CHAR(n)
 			update land set code = 'de '                                          | land.code: This older CHAR(n)
 			insert into land (name) select name from item                         | land: A unique index

@@ -187,15 +187,8 @@ class WideDecimalTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "a + b = 1, true", "round(a) = b, true", "a >= 0, false", "a < b, false" })
-	void aCheckThatCalculatesWarns(String check, boolean warns) throws Exception {
-		assertThat(logs("create table t (a numeric, b numeric, check (" + check + "))", "with 15 digits"))
-			.isEqualTo(warns);
-	}
-
-	@ParameterizedTest
 	@ValueSource(strings = { "numeric", "numeric(38,18)" })
-	void aCheckCalculatesWithFifteenSignificantDigits(String type) throws SQLException {
+	void aCheckCalculatesWithAllDigits(String type) throws SQLException {
 		run("create table t (a %1$s, b %1$s, c %1$s, d %1$s, check (a + b = c), check (c - a - b = 0), check (a * 3 + b * 3 = d))"
 			.formatted(type));
 		run("insert into t values (0.1, 0.2, 0.3, 0.9), (100.1, -100, 0.1, 0.3), (0, 0, 0, 0), (null, 1, 1, 1)");

@@ -309,8 +309,8 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	@Override
-	public String translate(TableDefinition part, List<Table.Column> others, boolean isNew) throws SQLException {
-		return this.runner.translations().ofPart(part, others, isNew);
+	public String translate(TableDefinition part, Table table) throws SQLException {
+		return this.runner.translations().ofPart(part, table, this.deadline);
 	}
 
 	@Override

@@ -291,12 +291,10 @@ final class Translations {
 	/**
 	 * Return the text to store for a column or constraint that a step adds.
 	 */
-	String ofPart(TableDefinition part, List<Table.Column> others, boolean isNew) throws SQLException {
+	String ofPart(TableDefinition part, Table table, Deadline deadline) throws SQLException {
 		SqlStatement written = new SqlStatement(part.place().text(), StatementKind.DEFINITION, List.of("ALTER"), null,
 				0, Set.of());
-		return accept(translator((schema, name) -> null).translate(written, part, others, isNew), written, -1)
-			.statement()
-			.sql();
+		return accept(translator(catalog(deadline)).translate(written, part, table), written, -1).statement().sql();
 	}
 
 	private void refresh(Deadline deadline) throws SQLException {

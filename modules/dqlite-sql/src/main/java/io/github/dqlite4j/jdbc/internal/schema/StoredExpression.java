@@ -42,12 +42,19 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  */
 public record StoredExpression(Place place, Place translation, @Nullable String original) {
 
+	/**
+	 * Begins the translation of a CHECK with the clock or the zone of the session. It
+	 * lets rows pass that were accepted at another time.
+	 */
+	public static final String UNLESS_RECHECKED = "dqlite_is_recheck() OR ";
+
 	private static final String START = "/* means (";
 
 	private static final String END = "*/";
 
-	private static final Pattern COMMENT = Pattern.compile("/\\* means \\((\\p{XDigit}{8})(.*) \\*/\\s*+",
-			Pattern.DOTALL);
+	private static final Pattern BEGINNING = Pattern.compile("/\\* means \\((\\p{XDigit}{8})");
+
+	private static final Pattern COMMENT = Pattern.compile(BEGINNING + "(.*) \\*/\\s*+", Pattern.DOTALL);
 
 	/**
 	 * Return the text to store. It has no comment if nothing was translated.
@@ -84,7 +91,7 @@ public record StoredExpression(Place place, Place translation, @Nullable String 
 				|| !isBetweenTokens(sql, start, translation.start())) {
 			return new StoredExpression(translation, translation, null);
 		}
-		String content = comment.group(2).replaceAll("(?s)\\\\(.)", "$1");
+		String content = unescaped(comment.group(2));
 		boolean applies = comment.group(1).equals(checksum(content, translation.text()));
 		return new StoredExpression(translation.part(start, translation.end()), translation,
 				applies ? withPresentNames(content, translation.text()) : null);
@@ -94,7 +101,31 @@ public record StoredExpression(Place place, Place translation, @Nullable String 
 	 * Return a definition or a message of the engine with the original in place of each
 	 * translation that fills a pair of parentheses, or the rest of the text.
 	 */
-	public static String shown(String text) throws SQLException {
+	public static String shown(String text) {
+		try {
+			return withOriginals(text);
+		}
+		catch (SQLException ex) {
+			// it exceeds the limits of the parser
+			return text;
+		}
+	}
+
+	/**
+	 * Return the original of a stored expression whose end is cut off, with the names
+	 * that it was written with. A text without one stays as it is.
+	 */
+	public static String shownWithoutEnd(String beginning) {
+		Matcher comment = COMMENT.matcher(beginning)
+			.region(0, Math.min(beginning.indexOf(END) + END.length(), beginning.length()));
+		return comment.matches() ? withoutNames(unescaped(comment.group(2)), new ArrayList<>()) : beginning;
+	}
+
+	private static String unescaped(String content) {
+		return content.replaceAll("(?s)\\\\(.)", "$1");
+	}
+
+	private static String withOriginals(String text) throws SQLException {
 		Splice shown = new Splice(new Place(text, 0, text.length()));
 		List<SqlToken> tokens = text.contains(START) ? SqlTokens.all(text) : List.of();
 		for (int i = 0; i < tokens.size(); i++) {
@@ -109,6 +140,13 @@ public record StoredExpression(Place place, Place translation, @Nullable String 
 			}
 		}
 		return shown.text();
+	}
+
+	/**
+	 * Return whether a definition has such a comment, which may be outdated.
+	 */
+	public static boolean occursIn(String definition) {
+		return BEGINNING.matcher(definition).find();
 	}
 
 	/**
@@ -143,8 +181,11 @@ public record StoredExpression(Place place, Place translation, @Nullable String 
 		return SqlTokens.all(sql.substring(0, end)).stream().allMatch((token) -> token.end() <= start);
 	}
 
-	private static @Nullable String withPresentNames(String content, String translation) throws SQLException {
-		List<String> former = new ArrayList<>();
+	/**
+	 * Return the original in a comment.
+	 * @param former gets the keys of the names before it
+	 */
+	private static String withoutNames(String content, List<String> former) {
 		SqlTokens tokens = new SqlTokens(content);
 		while (!tokens.isAtEnd() && !tokens.text().equals(")")) {
 			int start = tokens.start();
@@ -152,7 +193,12 @@ public record StoredExpression(Place place, Place translation, @Nullable String 
 			former.add(key(tokens.since(start)));
 			tokens.skip(',');
 		}
-		String original = content.substring(tokens.start() + ") ".length());
+		return content.substring(Math.min(tokens.start() + ") ".length(), content.length()));
+	}
+
+	private static @Nullable String withPresentNames(String content, String translation) throws SQLException {
+		List<String> former = new ArrayList<>();
+		String original = withoutNames(content, former);
 		Map<String, String> renamed = new LinkedHashMap<>();
 		List<String> present = List.copyOf(names(translation).values());
 		for (int i = 0; i < former.size(); i++) {

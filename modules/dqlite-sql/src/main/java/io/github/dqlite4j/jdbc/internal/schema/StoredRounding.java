@@ -39,6 +39,13 @@ public final class StoredRounding {
 	}
 
 	/**
+	 * Return whether stored SQL says why it rounds.
+	 */
+	public static boolean isMarked(String stored) {
+		return stored.contains(AS_WRITTEN) || isByColumns(stored);
+	}
+
+	/**
 	 * Return a new translation of stored SQL with the comments of the old one. It was
 	 * made from a text in which each rounding looks written.
 	 */

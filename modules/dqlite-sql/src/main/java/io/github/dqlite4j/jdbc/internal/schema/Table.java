@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
@@ -22,7 +24,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A table with the types of its columns and its indexes, or a view.
@@ -81,11 +82,16 @@ public final class Table {
 	/**
 	 * Take a table that is being defined.
 	 * @param definition its tree, or that of a part of it
-	 * @param others the columns that the tree lacks
+	 * @param whole has the columns that the tree lacks; {@code null} if it lacks none
 	 */
-	public Table(TableDefinition definition, List<Column> others) throws SQLException {
+	public Table(TableDefinition definition, @Nullable Table whole) throws SQLException {
 		this(definition, null, List.of());
-		this.columns.addAll(others);
+		for (Column other : (whole != null) ? whole.columns : List.<Column>of()) {
+			if (whole != null && column(other.name()) == null) {
+				this.columns.add(other);
+				this.collations.compute(other.name(), (name, none) -> whole.collations.get(name));
+			}
+		}
 	}
 
 	private Table(TableDefinition table, Statement.@Nullable Derived view, List<String> indexDefinitions)

@@ -84,7 +84,14 @@ public final class WideDecimals {
 	 */
 	public static boolean isTrimCheck(Constraint constraint, String column) {
 		Expression condition = constraint.expression();
-		return TRIM_CHECK.equals(constraint.name()) && condition != null && condition.uses(column);
+		return isTrimCheck(constraint) && condition != null && condition.uses(column);
+	}
+
+	/**
+	 * Return whether a constraint is the {@link #trimCheck} of any column.
+	 */
+	public static boolean isTrimCheck(Constraint constraint) {
+		return TRIM_CHECK.equals(constraint.name());
 	}
 
 	/**

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.ColumnNames;
 import io.github.dqlite4j.jdbc.internal.analysis.ConvertedString;
@@ -42,7 +44,6 @@ import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates statements. What it does not understand passes unchanged, with a
@@ -225,19 +226,11 @@ public record Translator(Catalog catalog, Target target) {
 	 * Translate what an ALTER TABLE adds.
 	 * @param written the part as a statement
 	 * @param part a column or constraint in the spelling of SQLite
-	 * @param others the other columns
-	 * @param isNew whether to check its types
+	 * @param table its table
 	 */
-	public Translation translate(SqlStatement written, TableDefinition part, List<Table.Column> others, boolean isNew)
-			throws SQLException {
+	public Translation translate(SqlStatement written, TableDefinition part, Table table) throws SQLException {
 		DdlTranslator definitions = definitions();
-		if (isNew) {
-			definitions.check(part, others);
-		}
-		else {
-			definitions.repeat();
-		}
-		return new Translation(written.withSql(definitions.table(part, others, true)), List.of(), definitions.doubt());
+		return new Translation(written.withSql(definitions.part(part, table)), List.of(), definitions.doubt());
 	}
 
 	/**

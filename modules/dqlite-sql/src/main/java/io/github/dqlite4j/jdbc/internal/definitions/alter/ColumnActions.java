@@ -29,6 +29,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
@@ -79,7 +80,7 @@ final class ColumnActions {
 			Identities.moveToSequence(alteration);
 		}
 		keepViews(alteration, List.of(name));
-		ColumnDraft column = alteration.translateColumn(action.item(), null);
+		ColumnDraft column = alteration.translateColumn(action.item());
 		TableDraft draft = alteration.draft();
 		draft.add((action.position() != null) ? index(action.position(), draft) : draft.columns().size(), column);
 		alteration.added(column);
@@ -113,6 +114,10 @@ final class ColumnActions {
 	 * Return whether SQLite can add a column to a table with rows.
 	 */
 	private static boolean isAddable(ColumnDraft column) {
+		if (column.clauses().stream().anyMatch(Clause::judgesOnlyWrites)) {
+			// SQLite would take the rows for some that it has accepted before
+			return false;
+		}
 		if (column.clauses().stream().anyMatch(Clause::isKey) || column.isGenerated()) {
 			Clause generated = column.clause(Kind.GENERATED);
 			return generated != null && !generated.node().has(Constraint.Option.Kind.STORED)
@@ -233,14 +238,7 @@ final class ColumnActions {
 	static void setType(TableAlteration alteration, String name, TableAction.SetType change) throws SQLException {
 		ColumnDraft column = alteration.columnToConvert(name);
 		JsonKeyCollations.remove(alteration, column);
-		String value = column.defaultValue();
-		if (value != null && SqlType.declared(column.type()).kind() == SqlType.Kind.BOOLEAN
-				&& TypeConversion.isText(change.type().text())) {
-			value = value.matches("(?i)true|1") ? "'true'" : value.matches("(?i)false|0") ? "'false'" : value;
-		}
-		if (value != null && SqlType.declared(column.type()).isWide()) {
-			value = value.replaceFirst("^'(-?[\\d.]+)'$", "$1");
-		}
+		String value = defaultFor(change.type().text(), column, alteration.session());
 		if (EnumColumn.name(column.type()) != null && isEnum(alteration, change.type().text())) {
 			// a label that is renamed gets its new default next
 			value = null;
@@ -264,6 +262,31 @@ final class ColumnActions {
 		boolean keepsRule = StoredForm.ofType(column.type()) == StoredForm.TIME
 				&& StoredForm.ofType(type) == StoredForm.TIME;
 		return (comment != null) ? comment + type : keepsRule ? column.form().repeated(type) : type;
+	}
+
+	/**
+	 * Return the default of a column as it is written for another type. As in PostgreSQL,
+	 * a number is the one that was written, and a text in quotes has had the old type.
+	 */
+	private static @Nullable String defaultFor(String type, ColumnDraft column, SchemaSession session)
+			throws SQLException {
+		Clause clause = column.clause(Kind.DEFAULT);
+		String value = column.defaultValue();
+		if (clause == null || value == null) {
+			return null;
+		}
+		value = Objects.requireNonNullElse(clause.stored().original(), value);
+		SqlType.Kind former = SqlType.declared(column.type()).kind();
+		SqlType.Kind next = SqlType.declared(type).kind();
+		if (former == SqlType.Kind.BOOLEAN && next == SqlType.Kind.TEXT) {
+			return value.matches("(?i)true|1") ? "'true'" : value.matches("(?i)false|0") ? "'false'" : value;
+		}
+		if (former.isTemporal() && next != former && (next.isTemporal() || next == SqlType.Kind.TEXT)
+				&& value.matches("'\\d[^']*'")) {
+			String cast = "SELECT (" + value + "::" + TypeName.parse(column.type()).name() + ")::" + type;
+			return Quoting.literal(session.query(cast).getFirst().getFirst());
+		}
+		return (former == SqlType.Kind.DECIMAL) ? value.replaceFirst("^'(-?[\\d.]+)'$", "$1") : value;
 	}
 
 	private static boolean isEnum(TableAlteration alteration, String type) throws SQLException {
@@ -306,7 +329,7 @@ final class ColumnActions {
 		for (ColumnDraft column : alteration.draft().columns()) {
 			if (TypeConversion.isText(column.type()) && (!clause.isEmpty() || column.has(Kind.COLLATE))) {
 				column.set(Kind.COLLATE, clause.isEmpty() ? null : Clause.of(column.name(), clause));
-				alteration.needsNewDefinition();
+				alteration.retyped(column);
 			}
 		}
 	}
@@ -328,7 +351,6 @@ final class ColumnActions {
 				.removeIf((clause) -> WideDecimals.isTrimCheck(clause.node(), column.name()));
 			alteration.indexes().removeIf(SortIndexes::isSortIndex);
 		}
-		Retranslation dependents = Retranslation.before(alteration, column, translated);
 		if (converts && !column.isGenerated()) {
 			alteration.convert(column, (using != null) ? using : TypeConversion.value(column, translated.type()));
 		}
@@ -350,8 +372,7 @@ final class ColumnActions {
 				column.declare(id);
 			}
 		}
-		dependents.run();
-		alteration.needsNewDefinition();
+		alteration.retyped(column);
 	}
 
 	/**

@@ -56,7 +56,7 @@ public final class ConstraintActions {
 			requireFreeName(alteration, new Clause(written));
 		}
 		boolean checksRows = !written.has(Constraint.Option.Kind.NOT_VALID);
-		for (Constraint constraint : alteration.translate(action.item(), null).constraints()) {
+		for (Constraint constraint : alteration.translate(action.item()).constraints()) {
 			Clause clause = Clause.spaced(constraint);
 			for (String column : clause.columns()) {
 				alteration.draft().column(column);

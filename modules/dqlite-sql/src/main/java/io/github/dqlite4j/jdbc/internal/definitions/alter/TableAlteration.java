@@ -33,14 +33,12 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
-import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.definitions.rebuild.DecimalKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.rebuild.FormKeys;
 import io.github.dqlite4j.jdbc.internal.definitions.rebuild.Rebuild;
 import io.github.dqlite4j.jdbc.internal.definitions.rebuild.TableEdit;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -64,6 +62,8 @@ public final class TableAlteration {
 	private final Map<ColumnDraft, String> conversions = new LinkedHashMap<>();
 
 	private final List<ColumnDraft> added = new ArrayList<>();
+
+	private final List<ColumnDraft> retyped = new ArrayList<>();
 
 	private final List<SchemaChange> afterwards = new ArrayList<>();
 
@@ -196,6 +196,16 @@ public final class TableAlteration {
 	}
 
 	/**
+	 * Note that a column has got its type or its collation anew.
+	 */
+	void retyped(ColumnDraft column) {
+		if (!this.retyped.contains(column)) {
+			this.retyped.add(column);
+		}
+		needsNewDefinition();
+	}
+
+	/**
 	 * Drop the foreign keys that lose their target, instead of refusing the change.
 	 */
 	public void cascade() {
@@ -250,6 +260,9 @@ public final class TableAlteration {
 	 */
 	public void apply() throws SQLException {
 		if (!this.outdated) {
+			if (!this.retyped.isEmpty()) {
+				new Retranslation(this, this.retyped).run();
+			}
 			dropDependentKeys();
 			if (this.redefines || !hasShortcuts()) {
 				redefine();
@@ -264,6 +277,7 @@ public final class TableAlteration {
 		this.shortcuts.clear();
 		this.conversions.clear();
 		this.added.clear();
+		this.retyped.clear();
 		this.redefines = false;
 		this.cascades = false;
 		this.outdated = true;
@@ -458,43 +472,24 @@ public final class TableAlteration {
 	/**
 	 * Translate a column or constraint as CREATE TABLE does, and create what it needs.
 	 * @param item the column or constraint
-	 * @param replaced the column whose place it takes, or {@code null}
 	 * @return what is stored, which is empty for an index
 	 */
-	TableDefinition.Item translate(TableDefinition.Item item, @Nullable ColumnDraft replaced) throws SQLException {
-		return translate(item, replaced, true);
-	}
-
-	/**
-	 * Translate a stored column or constraint again, without checking its types.
-	 */
-	TableDefinition.Item retranslate(String definition, @Nullable ColumnDraft replaced) throws SQLException {
-		return translate(TableDefinition.Item.read(definition), replaced, false);
-	}
-
-	private TableDefinition.Item translate(TableDefinition.Item item, @Nullable ColumnDraft replaced, boolean isNew)
-			throws SQLException {
+	TableDefinition.Item translate(TableDefinition.Item item) throws SQLException {
 		DialectTable translated = DialectTable.of(name(), item, SchemaLookup.of(session()));
 		for (String statement : translated.before()) {
 			session().execute(statement);
 		}
 		translated.after().forEach((statement) -> afterwards((steps) -> steps.execute(statement)));
-		// what is stored has the order of its enums already, or compares their texts
-		List<Table.Column> others = draft().columns()
-			.stream()
-			.filter((column) -> column != replaced)
-			.map((column) -> new Table.Column(name(), column.name(), TypeConversion.plainType(column),
-					isNew ? column.labels() : List.of(), isNew ? EnumColumn.name(column.type()) : null))
-			.toList();
-		return TableDefinition.Item.parse(session()
-			.translate(TableDefinition.of(name(), TableDefinition.Item.parse(translated.sql())), others, isNew));
+		return TableDefinition.Item
+			.parse(session().translate(TableDefinition.of(name(), TableDefinition.Item.parse(translated.sql())),
+					new Table(draft().toString(), List.of())));
 	}
 
 	/**
 	 * Translate a column as if CREATE TABLE had it.
 	 */
-	ColumnDraft translateColumn(TableDefinition.Item item, @Nullable ColumnDraft replaced) throws SQLException {
-		ColumnDraft column = new ColumnDraft(Objects.requireNonNull(translate(item, replaced).column()));
+	ColumnDraft translateColumn(TableDefinition.Item item) throws SQLException {
+		ColumnDraft column = new ColumnDraft(Objects.requireNonNull(translate(item).column()));
 		CreateTable.requireUsableDefault(column, session());
 		return column;
 	}
@@ -504,7 +499,7 @@ public final class TableAlteration {
 	 * @param definition its type and clauses, of which some are written and some stored
 	 */
 	public ColumnDraft translateColumn(ColumnDraft replaced, String definition) throws SQLException {
-		return translateColumn(TableDefinition.Item.read(Quoting.name(replaced.name()) + " " + definition), replaced);
+		return translateColumn(TableDefinition.Item.read(Quoting.name(replaced.name()) + " " + definition));
 	}
 
 	private record Shortcut(String action, @Nullable Supplier<SQLException> violation) {

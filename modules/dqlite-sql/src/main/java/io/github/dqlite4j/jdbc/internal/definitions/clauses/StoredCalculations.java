@@ -1,10 +1,14 @@
 package io.github.dqlite4j.jdbc.internal.definitions.clauses;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -45,11 +49,56 @@ public final class StoredCalculations {
 					.map((stored) -> new Shape(stored, "%s")))
 		.toList();
 
+	private static final String CLOCK = "(CURRENT_TIMESTAMP || '.999999999Z')";
+
+	private static final String FAILURE = "json_extract('0', #)";
+
+	/**
+	 * The shapes that no person writes, and what they stand for.
+	 */
+	private static final List<Shape> OF_TABLES = Stream.of(OF_WIDE_DECIMALS, OF_TIMES,
+			OF_DECIMALS.stream().filter((shape) -> !shape.isRounding()).toList(),
+			List.of(new Shape("substr(" + CLOCK + ", 1, 29)", "localtimestamp"), new Shape(CLOCK, "now()"),
+					new Shape("iif((#) GLOB #, " + FAILURE + ", #)", "%s"), new Shape("iif((#) GLOB #, '', #)", "%3$s"),
+					new Shape("CAST(# AS REAL)", "CAST(%s AS double precision)")))
+		.flatMap(List::stream)
+		.toList();
+
 	private static final List<Shape> MASKED = OF_WIDE_DECIMALS.stream()
 		.map((shape) -> new Shape(shape.words, "iif(length(%s), NULL, NULL)"))
 		.toList();
 
 	private StoredCalculations() {
+	}
+
+	/**
+	 * Return a CHECK or a generated column of an earlier release as it was written, or
+	 * with that meaning. {@code round((a) * (b), 2)} keeps its rounding unless the
+	 * product has two digits anyway.
+	 */
+	public static String written(String stored, Scales scales) throws SQLException {
+		String sql = replace(stored, OF_TABLES);
+		Expression expression = StatementParser.expression(sql);
+		return (expression != null) ? withoutIdleRounding(expression, scales) : sql;
+	}
+
+	private static String withoutIdleRounding(Expression expression, Scales scales) throws SQLException {
+		if (expression instanceof Expression.Call call && call.name().equals("ROUND") && call.arguments().size() == 2
+				&& call.arguments().getFirst() instanceof Expression.Binary inner && inner.isArithmetic()
+				&& inner.left() instanceof Expression.Group && inner.right() instanceof Expression.Group) {
+			String plain = withoutIdleRounding(inner, scales);
+			String digits = call.arguments().getLast().place().text();
+			int scale = scales.of(plain);
+			if (digits.startsWith("14 - substr(") || digits.equals((scale < 0) ? "9" : Integer.toString(scale))) {
+				return "(" + plain + ")";
+			}
+			return "round(" + plain + ", " + digits + ")";
+		}
+		Splice text = new Splice(expression.place());
+		for (Expression operand : Expression.operands(expression)) {
+			text.put(operand, withoutIdleRounding(operand, scales));
+		}
+		return text.text();
 	}
 
 	/**
@@ -113,10 +162,30 @@ public final class StoredCalculations {
 		return text.append(sql, copied, sql.length()).toString();
 	}
 
+	/**
+	 * Tells the digits after the point that a calculation has.
+	 */
+	@FunctionalInterface
+	public interface Scales {
+
+		/**
+		 * Return the digits, or -1 if they vary.
+		 */
+		int of(String sql) throws SQLException;
+
+	}
+
 	private record Shape(List<String> words, String plain) {
 
 		Shape(String stored, String plain) {
 			this(SqlTokens.all(stored.replace("#", " _ ")).stream().map(SqlToken::text).toList(), plain);
+		}
+
+		/**
+		 * Return whether a person may have written it to round.
+		 */
+		boolean isRounding() {
+			return this.words.subList(0, 3).equals(List.of("round", "(", "("));
 		}
 
 		/**

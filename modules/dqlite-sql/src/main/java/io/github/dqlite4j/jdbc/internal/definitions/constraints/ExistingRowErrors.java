@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
 
 /**
  * The errors for rows that stand in the way of a change. They have the codes that the
@@ -27,9 +28,8 @@ public final class ExistingRowErrors {
 	}
 
 	public static SQLException ofCheck(String table, String check) {
-		return new SQLIntegrityConstraintViolationException(
-				"CHECK constraint failed: rows of " + table + " violate " + check + ". Change or delete them first",
-				SqlState.CHECK_VIOLATION, CHECK);
+		return new SQLIntegrityConstraintViolationException("CHECK constraint failed: rows of " + table + " violate "
+				+ StoredExpression.shown(check) + ". Change or delete them first", SqlState.CHECK_VIOLATION, CHECK);
 	}
 
 	public static SQLException ofForeignKey(String message) {
@@ -39,7 +39,7 @@ public final class ExistingRowErrors {
 
 	public static SQLException byRows(String table, SQLException ex) {
 		return new SQLIntegrityConstraintViolationException(
-				ex.getMessage() + ". The rows of " + table
+				ViolatedConstraints.readable(String.valueOf(ex.getMessage())) + ". The rows of " + table
 						+ " do not fit the change, which was not made. Change or delete them first",
 				ex.getSQLState(), ex.getErrorCode(), ex);
 	}

@@ -9,6 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.StoredCalculations;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.SortIndexes;
@@ -20,10 +22,10 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredTable;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the constraint that a message of SQLite is about, and describes its violation in
@@ -46,6 +48,11 @@ public final class ViolatedConstraints {
 	private static final Pattern HASHED = Pattern.compile("UK[0-9a-y]{22,25}");
 
 	private static final String DUPLICATE = "duplicate key value violates unique constraint ";
+
+	/**
+	 * Ends a long message, such as one with the program of a regular expression.
+	 */
+	private static final String CUT = "…";
 
 	private static final int MAX_LENGTH = 63;
 
@@ -79,11 +86,18 @@ public final class ViolatedConstraints {
 	}
 
 	/**
-	 * Return a message of SQLite without the long conversions of wide decimals in its
-	 * condition.
+	 * Return a message of SQLite with the condition of its CHECK as it was written.
 	 */
 	public static String readable(String message) {
-		return message.startsWith("CHECK") ? StoredCalculations.withoutDecimalTexts(message) : message;
+		Matcher parts = MESSAGE.matcher(message);
+		if (!parts.matches() || !parts.group(1).equals("CHECK")) {
+			return message;
+		}
+		String subject = parts.group(2);
+		return message.substring(0, parts.start(2))
+				+ StoredCalculations.withoutDecimalTexts(subject.endsWith(CUT)
+						? StoredExpression.shownWithoutEnd(subject) : StoredExpression.shown(subject))
+				+ message.substring(parts.end(2));
 	}
 
 	private static String ofNull(String column, String target) {
@@ -168,7 +182,7 @@ public final class ViolatedConstraints {
 	 * written another table than the target.
 	 */
 	private @Nullable String ofCheck(String subject, String target) throws SQLException {
-		List<SchemaObject> tables = this.catalog.objects("type = 'table' AND instr(sql, ?)", subject);
+		List<SchemaObject> tables = this.catalog.objects("type = 'table' AND instr(sql, ?)", beginning(subject));
 		List<SchemaObject> own = tables.stream().filter((table) -> table.name().equalsIgnoreCase(target)).toList();
 		String found = ofCheck(subject, own);
 		return (found != null) ? found : ofCheck(subject, tables);
@@ -207,12 +221,20 @@ public final class ViolatedConstraints {
 			String name = "";
 			for (Clause clause : group) {
 				name = clause.name().isEmpty() ? name : clause.name();
-				if (clause.is(Kind.CHECK) && subject.equals(name.isEmpty() ? subjectOf(clause) : name)) {
+				if (clause.is(Kind.CHECK) && isReported(name.isEmpty() ? subjectOf(clause) : name, subject)) {
 					checks.add(clause);
 				}
 			}
 		}
 		return checks;
+	}
+
+	private static boolean isReported(String check, String subject) {
+		return subject.endsWith(CUT) ? check.startsWith(beginning(subject)) : check.equals(subject);
+	}
+
+	private static String beginning(String subject) {
+		return subject.endsWith(CUT) ? subject.substring(0, subject.length() - CUT.length()) : subject;
 	}
 
 	/**

@@ -49,8 +49,17 @@ public final class CreateTable {
 		DialectTable table = DialectTable.of(definition, unknown);
 		boolean plain = !unknown.wasAsked() && table.sql().equals(definition.place().text()) && table.after().isEmpty()
 				&& !table.calculates() && definition.constraints(Constraint.Kind.FOREIGN_KEY).isEmpty()
-				&& !SortIndexes.areNeededByKeys(definition);
+				&& !SortIndexes.areNeededByKeys(definition)
+				&& !(definition.head().conditional() && hasExpressions(definition));
 		return plain ? null : (session) -> create(definition, session);
+	}
+
+	/**
+	 * A script may repeat such a table at each start. If it exists, its expressions are
+	 * not translated, because today's rules or a rolling upgrade may refuse them.
+	 */
+	private static boolean hasExpressions(TableDefinition definition) {
+		return !definition.checks().isEmpty() || !definition.constraints(Constraint.Kind.GENERATED).isEmpty();
 	}
 
 	private static void create(TableDefinition definition, SchemaSession session) throws SQLException {

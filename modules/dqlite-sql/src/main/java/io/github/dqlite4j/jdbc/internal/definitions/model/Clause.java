@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -109,6 +110,14 @@ public final class Clause {
 		return (expression != null) ? expression.place().text() : "";
 	}
 
+	/**
+	 * Return whether it is a CHECK with the clock or the zone of the session, which lets
+	 * the rows pass that are stored already.
+	 */
+	public boolean judgesOnlyWrites() {
+		return is(Kind.CHECK) && expression().startsWith(StoredExpression.UNLESS_RECHECKED);
+	}
+
 	public boolean uses(String column) {
 		return ObjectName.isAmong(column, columns()) || checks(column);
 	}
@@ -122,10 +131,33 @@ public final class Clause {
 	}
 
 	/**
-	 * Replace the expression of a CHECK or a generated column.
+	 * Return the expression of a CHECK, a generated column or a DEFAULT with its
+	 * original.
+	 */
+	public StoredExpression stored() throws SQLException {
+		return StoredExpression.at(Objects.requireNonNull(this.node.expression()).place());
+	}
+
+	/**
+	 * Replace the expression of a CHECK or a generated column, and its original.
 	 */
 	public void setExpression(String sql) throws SQLException {
-		String text = new Splice(this.node.body()).put(Objects.requireNonNull(this.node.expression()), sql).text();
+		setBody(new Splice(this.node.body()).put(stored().place(), sql).text());
+	}
+
+	/**
+	 * Take the expression of another clause of this kind, and its storage.
+	 */
+	public void redefine(Clause other) throws SQLException {
+		if (other.node.has(Constraint.Option.Kind.STORED) && !this.node.has(Constraint.Option.Kind.STORED)) {
+			setBody(other.body());
+		}
+		else {
+			setExpression(other.stored().place().text());
+		}
+	}
+
+	private void setBody(String text) {
 		this.node = (columns().isEmpty() ? ofTable(text) : of(columns().get(0), text)).node;
 	}
 

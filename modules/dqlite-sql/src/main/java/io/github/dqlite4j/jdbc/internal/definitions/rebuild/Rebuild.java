@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ChildRows;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ExistingRowErrors;
 import io.github.dqlite4j.jdbc.internal.definitions.constraints.ForeignKeyChecks;
+import io.github.dqlite4j.jdbc.internal.definitions.model.Clause;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ForeignKey;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
@@ -29,7 +32,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a table again with another definition, and with its rows, indexes, triggers and
@@ -327,7 +329,8 @@ public final class Rebuild {
 	}
 
 	/**
-	 * A conflict clause in the definition must not leave out a row.
+	 * A conflict clause in the definition must not leave out a row. Today's clock and
+	 * zone only judge the rows for a CHECK that is new, or whose values are.
 	 */
 	private void insert() throws SQLException {
 		String columns = ObjectName.list(storedColumns().stream().map(ColumnDraft::name).toList());
@@ -337,12 +340,21 @@ public final class Rebuild {
 		}
 		String rowid = (this.draft.hasRowid() && this.draft.rowidAlias() == null) ? rowidName(this.draft) : null;
 		try {
-			this.session.executeStored(List.of("INSERT OR ABORT INTO " + this.table.qualified() + " (" + columns
-					+ ((rowid != null) ? ", " + rowid : "") + ") SELECT " + String.join(", ", values)
+			this.session.executeStored(List.of("INSERT /* recheck */ OR ABORT INTO " + this.table.qualified() + " ("
+					+ columns + ((rowid != null) ? ", " + rowid : "") + ") SELECT " + String.join(", ", values)
 					+ ((rowid != null) ? ", " + COPIED_ROWID : "") + " FROM " + copyName()));
 		}
 		catch (SQLIntegrityConstraintViolationException ex) {
 			throw ExistingRowErrors.byRows(this.table.name(), ex);
+		}
+		List<String> known = this.old.clauses().stream().map(Clause::expression).toList();
+		for (Clause check : this.draft.clauses()) {
+			boolean converted = this.conversions.keySet().stream().anyMatch((column) -> check.checks(column.name()));
+			if (check.judgesOnlyWrites() && (converted || !known.contains(check.expression())) && !this.session
+				.rows("SELECT 1 FROM " + this.table.qualified() + " WHERE NOT (" + check.expression() + ") LIMIT 1")
+				.isEmpty()) {
+				throw ExistingRowErrors.ofCheck(this.table.name(), check.toString());
+			}
 		}
 	}
 

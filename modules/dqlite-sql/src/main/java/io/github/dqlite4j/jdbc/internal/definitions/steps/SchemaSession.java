@@ -31,10 +31,9 @@ public interface SchemaSession extends StoredStatements {
 	/**
 	 * Return the text to store for a column or constraint.
 	 * @param part its tree, in the spelling of SQLite
-	 * @param others the other columns of its table
-	 * @param isNew whether to check its types. A stored one keeps what was once accepted
+	 * @param table its table, in which it may replace a column
 	 */
-	String translate(TableDefinition part, List<Table.Column> others, boolean isNew) throws SQLException;
+	String translate(TableDefinition part, Table table) throws SQLException;
 
 	/**
 	 * Return the text to store for a trigger or view.

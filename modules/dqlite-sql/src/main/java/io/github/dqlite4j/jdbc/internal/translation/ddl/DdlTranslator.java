@@ -3,12 +3,16 @@ package io.github.dqlite4j.jdbc.internal.translation.ddl;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.github.dqlite4j.jdbc.internal.schema.EnumArrayColumn;
+import io.github.dqlite4j.jdbc.internal.schema.EngineNames;
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -23,8 +27,10 @@ import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Part;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonKeys;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
+import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -93,12 +99,12 @@ public final class DdlTranslator {
 			if (translates) {
 				new DefinitionCheck(this.catalog).check(table);
 			}
-			return table(table, List.of(), translates);
+			return table(table, null, translates);
 		}
 		boolean creates = translates && words.get(0).equals("CREATE");
 		if (creates && words.contains("TRIGGER")
 				&& new DefinitionCheck(this.catalog).exists(StatementParser.read(sql).tree())) {
-			repeat();
+			this.stored.repeat();
 		}
 		String named = creates ? Placeholders.numbered(sql, true) : sql;
 		String plain = creates ? new DependentObjects(this.catalog, this.stored).definition(named) : named;
@@ -106,29 +112,21 @@ public final class DdlTranslator {
 	}
 
 	/**
-	 * Refuse a column or constraint that ALTER TABLE adds, if a statement with its
-	 * expressions would be refused.
-	 * @param others the other columns
+	 * Return the text of a column or constraint that ALTER TABLE adds.
 	 */
-	public void check(TableDefinition part, List<Table.Column> others) throws SQLException {
-		new DefinitionCheck(this.catalog).part(part, others);
-	}
-
-	/**
-	 * Note that the definition is stored already.
-	 */
-	public void repeat() {
-		this.stored.repeat();
+	public String part(TableDefinition part, Table table) throws SQLException {
+		new DefinitionCheck(this.catalog).part(part, table);
+		return table(part, table, true);
 	}
 
 	/**
 	 * Return the text of a table, or of a part of one.
 	 * @param table the tree
-	 * @param others the columns that the tree lacks
+	 * @param whole has the columns that the tree lacks
 	 * @param translates whether expressions are translated. Types and generated ids
 	 * always are, because the engine would get them wrong
 	 */
-	public String table(TableDefinition table, List<Table.Column> others, boolean translates) throws SQLException {
+	private String table(TableDefinition table, @Nullable Table whole, boolean translates) throws SQLException {
 		SerialKeys ids = SerialKeys.of(table);
 		Splice text = new Splice(table.place());
 		// the engine refuses more columns
@@ -136,7 +134,7 @@ public final class DdlTranslator {
 			if (ids != null) {
 				ids.requireSupported();
 			}
-			putExpressions(table, new Table(table, others), text);
+			putExpressions(table, new Table(table, whole), text);
 		}
 		DeclaredTypeGuard.put(table, text);
 		return (ids != null) ? ids.write(text) : text.text();
@@ -149,9 +147,10 @@ public final class DdlTranslator {
 			if (value != null) {
 				text.put(value, this.stored.defaultValue(value, column));
 			}
-			Expression generated = declared.generated();
-			if (generated != null) {
-				text.put(generated, this.stored.ofRow(generated, table, column));
+			for (Constraint clause : declared.constraints()) {
+				if (clause.kind() == Constraint.Kind.GENERATED) {
+					putGenerated(clause, table, column, text);
+				}
 			}
 		}
 		for (List<String> key : table.keys()) {
@@ -165,18 +164,48 @@ public final class DdlTranslator {
 		List<Place> ofTypes = checksOfTypes(definition);
 		for (Expression check : definition.checks()) {
 			if (!ofTypes.contains(check.place())) {
-				text.put(check, this.stored.ofRow(check, table, null));
+				StoredExpression written = StoredExpression.at(check.place());
+				text.put(written.place(), this.stored.ofRow(Part.CHECK, written, table, null));
 			}
 		}
 	}
 
 	/**
-	 * Return the checks that the driver has written in plain SQLite for arrays of enums.
+	 * Another SQLite can only read a generated column that needs our functions or
+	 * collations if its values are stored.
+	 */
+	private void putGenerated(Constraint clause, Table table, Table.Column column, Splice text) throws SQLException {
+		Expression value = clause.expression();
+		if (value == null) {
+			return;
+		}
+		StoredExpression written = StoredExpression.at(value.place());
+		String sql = this.stored.ofRow(Part.GENERATED_COLUMN, written, table, column);
+		text.put(written.place(), sql);
+		Set<String> names = PrintedSql.names(sql).keySet();
+		boolean needsEngine = EngineNames.firstIn(sql) != null || table.columns()
+			.stream()
+			.anyMatch((input) -> names.contains(input.name())
+					&& EngineNames.firstIn("COLLATE " + table.collation(input)) != null);
+		if (needsEngine && !clause.has(Constraint.Option.Kind.STORED)) {
+			Place virtual = clause.options()
+				.stream()
+				.map(Constraint.Option::place)
+				.filter((option) -> option.text().equalsIgnoreCase("VIRTUAL"))
+				.findFirst()
+				.orElse(clause.main().behind());
+			text.put(virtual, virtual.isEmpty() ? " STORED" : "STORED");
+		}
+	}
+
+	/**
+	 * Return the checks that the driver has written in plain SQLite for enums and their
+	 * arrays.
 	 */
 	static List<Place> checksOfTypes(TableDefinition definition) {
-		return definition.columns()
+		return definition.constraints(Constraint.Kind.CHECK)
 			.stream()
-			.flatMap((column) -> Stream.ofNullable(EnumArrayColumn.checkOf(column)))
+			.filter(EnumColumn::isCheck)
 			.flatMap((check) -> Stream.ofNullable(check.expression()))
 			.map(Expression::place)
 			.toList();

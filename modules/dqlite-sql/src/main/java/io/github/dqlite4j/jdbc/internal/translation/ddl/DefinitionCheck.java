@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.FormlessType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
@@ -52,7 +53,7 @@ record DefinitionCheck(Catalog catalog) {
 	void check(Statement tree) throws SQLException {
 		try {
 			if (tree instanceof TableDefinition table) {
-				part(table, List.of());
+				part(table, null);
 			}
 			else if (tree instanceof Statement.Index index) {
 				index(index);
@@ -95,14 +96,14 @@ record DefinitionCheck(Catalog catalog) {
 
 	/**
 	 * Check columns and constraints.
-	 * @param others the columns that the tree lacks
+	 * @param whole has the columns that the tree lacks
 	 */
-	void part(TableDefinition definition, List<Table.Column> others) throws SQLException {
+	void part(TableDefinition definition, @Nullable Table whole) throws SQLException {
 		// the engine refuses more columns
 		if (definition.isVirtual() || definition.columns().size() > Limits.COLUMNS) {
 			return;
 		}
-		Table table = new Table(definition, others);
+		Table table = new Table(definition, whole);
 		Namespace row = Namespace.of(RowType.of(table), table.name());
 		for (TableDefinition.Column declared : definition.columns()) {
 			Table.Column column = Objects.requireNonNull(table.column(declared.name()));
@@ -113,7 +114,7 @@ record DefinitionCheck(Catalog catalog) {
 			}
 			Expression generated = declared.generated();
 			if (generated != null) {
-				value(generated.place().text(), column, row);
+				value(StoredExpression.at(generated.place()).meant(), column, row);
 			}
 		}
 		for (List<String> key : table.keys()) {
@@ -175,7 +176,8 @@ record DefinitionCheck(Catalog catalog) {
 	}
 
 	private void condition(Expression written, Namespace names) throws SQLException {
-		Expression condition = StatementParser.expression(DialectRewriter.expression(written.place().text()));
+		Expression condition = StatementParser
+			.expression(DialectRewriter.expression(StoredExpression.at(written.place()).meant()));
 		if (condition == null) {
 			return;
 		}

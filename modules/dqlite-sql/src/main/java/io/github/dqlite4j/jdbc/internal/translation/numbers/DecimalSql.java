@@ -230,8 +230,13 @@ public final class DecimalSql {
 					: round(context, value, Integer.toString(type.scale()), type.scale(), "nearest").softIf(false);
 		}
 		int precision = context.hasPostgresRules() ? Math.max(type.size(), 0) : 0;
-		return result("dqlite_fit(" + argument(context, value) + ", " + precision + ", " + type.scale() + ", '"
-				+ storage + "', " + Quoting.literal(name) + ")", type.scale(), false);
+		// a text without a scale of its own keeps that of a narrow column, as in 19.90
+		boolean keepsScale = type.scale() < 0 && storage.equals("text") && value.is(Kind.DECIMAL)
+				&& value.is(Form.STORED) && value.known() == null && scale(value) > 0 && !value.type().copied();
+		return result(
+				"dqlite_fit(" + (keepsScale ? digits(context, value).sql() : argument(context, value)) + ", "
+						+ precision + ", " + type.scale() + ", '" + storage + "', " + Quoting.literal(name) + ")",
+				type.scale(), false);
 	}
 
 }

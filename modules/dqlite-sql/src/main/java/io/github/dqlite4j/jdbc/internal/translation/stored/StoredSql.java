@@ -12,7 +12,6 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
-import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
@@ -21,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
-import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.arithmetic.Intervals;
@@ -59,12 +57,6 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  * {@code GENERATED ALWAYS AS (round((p) * (2), 2))}.
  */
 public final class StoredSql {
-
-	/**
-	 * What a CHECK with the zone or the clock begins with. It lets rows pass that were
-	 * accepted at another time.
-	 */
-	public static final String UNLESS_RECHECKED = "dqlite_is_recheck() OR ";
 
 	private static final List<String> OF_SESSION = List.of("dqlite_session_zone", "dqlite_transaction_time",
 			"dqlite_statement_time");
@@ -127,7 +119,7 @@ public final class StoredSql {
 				(column != null) ? ArrayValues.stored(context, value, column.type(), column.fullName()) : value.sql(),
 				written.translation());
 		if (part == Part.CHECK && usesAny(sql, OF_SESSION)) {
-			sql = UNLESS_RECHECKED + "(" + sql + ")";
+			sql = StoredExpression.UNLESS_RECHECKED + "(" + sql + ")";
 		}
 		return sql.equals(quoted) ? quoted : StoredExpression.of(original, sql);
 	}
@@ -213,40 +205,6 @@ public final class StoredSql {
 	}
 
 	/**
-	 * Translate a CHECK or a generated column. Those of SQLite get exact decimals and the
-	 * stored spellings of literals.
-	 * @param column the generated column, or {@code null}
-	 */
-	public String ofRow(Expression written, Table table, Table.@Nullable Column column) throws SQLException {
-		String sql = Placeholders.numbered(written.place().text(), true);
-		String exact = exact(context(Use.TABLE), sql, written.place(), table, column);
-		if (exact != null) {
-			return exact;
-		}
-		String foreign = foreign(context(Use.TABLE), sql, written.place(), scope(table), column);
-		Expression expression = foreign.equals(sql) ? StatementParser.expression(sql) : null;
-		if (expression == null) {
-			return foreign;
-		}
-		Context context = context(Use.SQLITE_TABLE);
-		Value value = new Expressions(context, scope(table.name(), decimalsAndSpellings(table))).of(expression);
-		if (column != null && column.type().array() != null) {
-			return ArrayValues.stored(context, value, column.type(), column.fullName());
-		}
-		boolean rounds = column != null && column.type().kind() == SqlType.Kind.INTEGER
-				&& value.is(SqlType.Kind.DECIMAL);
-		boolean prints = column != null && column.type().kind() == SqlType.Kind.TEXT
-				&& (value.is(Value.Form.JSON_PART) || value.is(SqlType.Kind.BOOLEAN));
-		String translated = (column != null && (prints || (column.type().kind() == SqlType.Kind.DECIMAL || rounds)
-				&& (value.is(SqlType.Kind.DECIMAL) || column.type().isWide())))
-						? ArrayValues.stored(context, value, column.type(), column.fullName()) : value.sql();
-		note(context, written.place());
-		CaseFolding.warnOfGuards(translated);
-		return context.slots().isEmpty()
-				? new Splice(new Place(sql, 0, sql.length())).put(expression, translated).text() : sql;
-	}
-
-	/**
 	 * Translate an expression that SQLite would calculate in another way.
 	 * @return {@code null} if it is left to the other rules
 	 */
@@ -262,13 +220,6 @@ public final class StoredSql {
 		}
 		Value value = context.byPostgresRules(() -> new Expressions(context, scope(table)).of(expression));
 		return stored(context, value, part, column);
-	}
-
-	/**
-	 * Without the node's functions, the comparison of two times would be a long text.
-	 */
-	private static RowType decimalsAndSpellings(Table table) {
-		return RowType.of(table).only((type) -> !type.kind().isTemporal());
 	}
 
 	/**
@@ -325,16 +276,13 @@ public final class StoredSql {
 			return (new BigDecimal(real).compareTo(written) == 0) ? sql : StoredDefault.of(sql, Floats.literal(real));
 		}
 		if (value instanceof Expression.Literal literal) {
-			// ADD COLUMN gives it to the rows that are there
-			String converted = ArrayValues.stored(context(Use.LITERAL_DEFAULT), SqlLiterals.value(literal),
-					column.type(), column.fullName());
+			String converted = constant(SqlLiterals.value(literal), literal.value(), column);
 			// 'now' is no constant, and each INSERT translates it
 			return literal.value().strip().matches("(?i)now(\\(\\))?") ? sql : converted;
 		}
-		if (column.type().isWide() && value instanceof Expression.Unary sign
+		if (column.type().kind().isNumber() && value instanceof Expression.Unary sign
 				&& sign.operand() instanceof Expression.Literal && Decimals.parse(sql) != null) {
-			return ArrayValues.stored(context(Use.LITERAL_DEFAULT), SqlLiterals.text(sql), column.type(),
-					column.fullName());
+			return constant(column.type().isWide() ? SqlLiterals.text(sql) : SqlLiterals.number(sql, sql), sql, column);
 		}
 		String meant = DialectRewriter.expression(sql);
 		Expression array = (column.type().array() != null) ? StatementParser.expression(meant) : null;
@@ -356,6 +304,18 @@ public final class StoredSql {
 		String portable = portableDefault(meant, value.place(), column);
 		return (meant.contains("*/") || meant.contains("/*")) ? "(" + portable + ")"
 				: StoredDefault.of(meant, portable);
+	}
+
+	/**
+	 * Convert a default, which ADD COLUMN gives to the rows that are there. A number that
+	 * is rounded keeps its original for a later type with more digits.
+	 */
+	private String constant(Value value, String text, Table.Column column) throws SQLException {
+		String converted = ArrayValues.stored(context(Use.LITERAL_DEFAULT), value, column.type(), column.fullName());
+		BigDecimal written = column.type().kind().isNumber() ? Decimals.parse(text) : null;
+		BigDecimal stored = Decimals.parse(converted.replaceAll("[()']", ""));
+		return (written != null && stored != null && written.compareTo(stored) != 0)
+				? StoredExpression.of(text.strip(), converted) : converted;
 	}
 
 	private String portableDefault(String meant, Place part, Table.Column column) throws SQLException {
@@ -462,7 +422,7 @@ public final class StoredSql {
 
 		@Override
 		public @Nullable Table table(@Nullable String schemaName, String name) {
-			return null;
+			return name.equalsIgnoreCase(this.row.name()) ? this.row : null;
 		}
 
 		@Override

@@ -13,6 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
+import io.github.dqlite4j.jdbc.internal.functions.SqliteTimeFunctions;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -38,7 +42,6 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.KeptSpellings;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.KeyLookups;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the rows of an INSERT, and adds the defaults that the engine would store in
@@ -219,12 +222,22 @@ public final class InsertRows {
 		boolean foreign = DialectCalls.occurIn(DialectRewriter.expression(written));
 		generates(column, foreign && value.known() == null);
 		boolean clock = value.kind().isTemporal() && !value.is(Form.SPELLED) && column.type().kind().isTemporal();
-		if (value.known() != null || clock || foreign || column.type().isWide() || column.type().form().isSimple()) {
+		if (value.known() != null || clock || foreign || column.type().isWide() || column.type().form().isSimple()
+				|| isConstant(value)) {
 			String sql = this.assignments.sql(column, value);
 			if (!sql.equals(written) || this.assignments.spellings().concerns(column, value)) {
 				this.defaults.put(column, sql);
 			}
 		}
+	}
+
+	/**
+	 * Return whether a default is a calculation such as {@code 7 / 2.0}. One with
+	 * SQLite's clock or random values is left to the engine.
+	 */
+	private static boolean isConstant(Value value) {
+		return !value.origin().has(Trait.VOLATILE) && value.origin().isConstant() && !value.origin()
+			.hasPart((part) -> part instanceof Expression.Call call && SqliteTimeFunctions.has(call.name()));
 	}
 
 	private void addTime(Table.Column column) throws SQLException {
