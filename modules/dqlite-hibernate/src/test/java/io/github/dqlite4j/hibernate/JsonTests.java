@@ -85,36 +85,36 @@ class JsonTests {
 			json_value(s.raw, '$.a')                         ; 1
 			json_value(s.raw, '$.a' returning Integer)       ; 1
 			json_value(s.raw, '$.b[1]')                      ; x
-			json_query(s.raw, '$.b')                         ; [true,"x"]
+			json_query(s.raw, '$.b')                         ; [true, "x"]
 			json_exists(s.raw, '$.c')                        ; true
 			json_exists(s.raw, '$.d')                        ; false
-			json_array(1, 'a', true, s.id)                   ; [1,"a",true,1]
-			json_object('k' value s.id, 'j' value json_query(s.raw, '$.b')) ; {"k":1,"j":[true,"x"]}
-			json_set(s.raw, '$.a', 5)                        ; {"a":5,"b":[true,"x"],"c":null}
-			json_remove(s.raw, '$.b')                        ; {"a":1,"c":null}
-			json_replace(s.raw, '$.d', 5)                    ; {"a":1,"b":[true,"x"],"c":null}
-			json_insert(s.raw, '$.d', 5)                     ; {"a":1,"b":[true,"x"],"c":null,"d":5}
-			json_mergepatch(s.raw, '{"b":null}')             ; {"a":1,"c":null}
-			json_array_append(s.raw, '$.b', 2)               ; {"a":1,"b":[true,"x",2],"c":null}
+			json_array(1, 'a', true, s.id)                   ; [1, "a", true, 1]
+			json_object('k' value s.id, 'j' value json_query(s.raw, '$.b')) ; {"j": [true, "x"], "k": 1}
+			json_set(s.raw, '$.a', 5)                        ; {"a": 5, "b": [true, "x"], "c": null}
+			json_remove(s.raw, '$.b')                        ; {"a": 1, "c": null}
+			json_replace(s.raw, '$.d', 5)                    ; {"a": 1, "b": [true, "x"], "c": null}
+			json_insert(s.raw, '$.d', 5)                     ; {"a": 1, "b": [true, "x"], "c": null, "d": 5}
+			json_mergepatch(s.raw, '{"b":null}')             ; {"a": 1, "c": null}
+			json_array_append(s.raw, '$.b', 2)               ; {"a": 1, "b": [true, "x", 2], "c": null}
 			json_value(s.raw, '$.b[0]')                      ; true
 			json_value(s.raw, '$.a') = '1'                   ; true
 			json_value(s.raw, '$.c') is null                 ; true
 			count(*) filter (where not json_exists(nullif(s.raw, s.raw), '$.a')) ; 0
-			json_array(nullif(s.id, 1), json_array('a'), 2 absent on null) ; [["a"],2]
+			json_array(nullif(s.id, 1), json_array('a'), 2 absent on null) ; [["a"], 2]
 			json_array(nullif(s.id, 1))                      ; [null]
-			json_object('k' value nullif(s.id, 1), 'j' value true absent on null) ; {"j":true}
-			json_set('{}', '$.a', true)                      ; {"a":true}
-			json_insert('{}', '$.d', s.raw)                  ; {"d":{"a":1,"b":[true,"x"],"c":null}}
-			json_array_append(s.raw, '$.a', false)           ; {"a":[1,false],"b":[true,"x"],"c":null}
-			json_mergepatch(s.raw, '{"b":null}', '{"a":2}')  ; {"a":2,"c":null}
+			json_object('k' value nullif(s.id, 1), 'j' value true absent on null) ; {"j": true}
+			json_set('{}', '$.a', true)                      ; {"a": true}
+			json_insert('{}', '$.d', s.raw)                  ; {"d": {"a": 1, "b": [true, "x"], "c": null}}
+			json_array_append(s.raw, '$.a', false)           ; {"a": [1, false], "b": [true, "x"], "c": null}
+			json_mergepatch(s.raw, '{"b":null}', '{"a":2}')  ; {"a": 2, "c": null}
 			json_arrayagg(s.id) filter (where s.id = 2) is null ; true
 			json_objectagg('k' value s.id) filter (where s.id = 2) is null ; true
-			(select json_arrayagg(t.n order by t.n desc) from (select 1 n union select 2 n) t) ; [2,1]
+			(select json_arrayagg(t.n order by t.n desc) from (select 1 n union select 2 n) t) ; [2, 1]
 			json_objectagg('k' value s.tags) is null         ; true
-			json_objectagg('k' value s.tags null on null)    ; {"k":null}
+			json_objectagg('k' value s.tags null on null)    ; {"k": null}
 			json_arrayagg(s.id)                              ; [1]
 			json_arrayagg(s.tags null on null)               ; [null]
-			json_objectagg('k' || s.id value s.id)           ; {"k1":1}
+			json_objectagg('k' || s.id value s.id)           ; {"k1": 1}
 			""")
 	void jsonFunctions(String expression, String expected, TestDatabase database) {
 		SessionFactory factory = database.build("create", Map.of("hibernate.query.hql.json_functions_enabled", "true"),

@@ -22,7 +22,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonArguments {
 
+	static final String CAST = "cast(";
+
+	static final String AS_JSONB = " as jsonb)";
+
 	private JsonArguments() {
+	}
+
+	/**
+	 * Return the SQL of a document as a {@code jsonb}, which the functions are on
+	 * PostgreSQL.
+	 */
+	static String asJsonb(String document) {
+		return CAST + document + AS_JSONB;
 	}
 
 	/**
@@ -42,7 +54,7 @@ final class JsonArguments {
 	 */
 	static void appendWithoutNulls(SqlAppender sql, @Nullable List<? extends SqlAstNode> keys,
 			List<? extends SqlAstNode> values, SqlAstTranslator<?> translator) {
-		sql.appendSql((keys != null) ? "json('{'||substr(''" : "json('['||substr(''");
+		sql.appendSql(CAST + ((keys != null) ? "'{'" : "'['") + "||substr(''");
 		for (int i = 0; i < values.size(); i++) {
 			SqlAstNode value = values.get(i);
 			new PatternRenderer(
@@ -50,7 +62,7 @@ final class JsonArguments {
 							+ "json_quote(" + JsonComponents.write("?1", typeCode(value)) + ") end")
 				.render(sql, (keys != null) ? List.of(value, keys.get(i)) : List.of(value), translator);
 		}
-		sql.appendSql((keys != null) ? ",2)||'}')" : ",2)||']')");
+		sql.appendSql(",2)||" + ((keys != null) ? "'}'" : "']'") + AS_JSONB);
 	}
 
 	static int typeCode(SqlAstNode value) {

@@ -3,8 +3,9 @@ package io.github.dqlite4j.hibernate.json;
 import java.util.List;
 
 import org.hibernate.boot.model.FunctionContributions;
-import org.hibernate.dialect.function.CommonFunctionFactory;
 import org.hibernate.query.sqm.function.SqmFunctionRegistry;
+import org.hibernate.query.sqm.produce.function.FunctionParameterType;
+import org.hibernate.type.SqlTypes;
 import org.hibernate.type.spi.TypeConfiguration;
 
 /**
@@ -29,7 +30,11 @@ public final class JsonFunctions {
 		registry.register("json_object", new SqliteJsonObjectFunction(types));
 		registry.register("json_arrayagg", new SqliteJsonArrayAggFunction(types));
 		registry.register("json_objectagg", new SqliteJsonObjectAggFunction(types));
-		new CommonFunctionFactory(contributions).jsonRemove_mysql();
+		registry.patternDescriptorBuilder("json_remove", JsonArguments.asJsonb("json_remove(?1,?2)"))
+			.setInvariantType(types.getBasicTypeRegistry().resolve(String.class, SqlTypes.JSON))
+			.setExactArgumentCount(2)
+			.setParameterTypes(FunctionParameterType.IMPLICIT_JSON, FunctionParameterType.STRING)
+			.register();
 		for (String name : List.of("json_set", "json_insert", "json_replace")) {
 			registry.register(name, new SqliteJsonChangeFunction(name, name + "(?1,?2,?3)", types));
 		}

@@ -31,7 +31,7 @@ final class SqliteJsonArrayAggFunction extends JsonArrayAggFunction {
 			@Nullable List<SortSpecification> withinGroup, ReturnableType<?> returnType,
 			SqlAstTranslator<?> translator) {
 		boolean keepNulls = sqlAstArguments.size() > 1 && sqlAstArguments.get(1) == JsonNullBehavior.NULL;
-		sqlAppender.appendSql("json(nullif(json_group_array(");
+		sqlAppender.appendSql(JsonArguments.CAST + "nullif(json_group_array(");
 		Expression value = (Expression) sqlAstArguments.get(0);
 		if (value instanceof Distinct distinct) {
 			sqlAppender.appendSql("distinct ");
@@ -46,7 +46,7 @@ final class SqliteJsonArrayAggFunction extends JsonArrayAggFunction {
 		translator.getCurrentClauseStack().pop();
 		sqlAppender.appendSql(')');
 		JsonArguments.appendFilter(sqlAppender, filter, keepNulls ? null : value, translator);
-		sqlAppender.appendSql(",'[]'))");
+		sqlAppender.appendSql(",'[]')" + JsonArguments.AS_JSONB);
 	}
 
 }

@@ -30,14 +30,14 @@ final class SqliteJsonArrayFunction extends JsonArrayFunction {
 			JsonArguments.appendWithoutNulls(sqlAppender, null, values, walker);
 			return;
 		}
-		sqlAppender.appendSql("json_array(");
+		sqlAppender.appendSql(JsonArguments.CAST + "json_array(");
 		String separator = "";
 		for (SqlAstNode value : values) {
 			sqlAppender.appendSql(separator);
 			JsonArguments.appendValue(sqlAppender, value, walker);
 			separator = ",";
 		}
-		sqlAppender.appendSql(')');
+		sqlAppender.appendSql(")" + JsonArguments.AS_JSONB);
 	}
 
 }

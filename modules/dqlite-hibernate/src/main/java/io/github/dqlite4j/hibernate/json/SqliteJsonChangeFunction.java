@@ -24,7 +24,7 @@ final class SqliteJsonChangeFunction extends AbstractSqmSelfRenderingFunctionDes
 	SqliteJsonChangeFunction(String name, String pattern, TypeConfiguration types) {
 		super(name, StandardArgumentsValidators.exactly(3), StandardFunctionReturnTypeResolvers
 			.invariant(types.getBasicTypeRegistry().resolve(String.class, SqlTypes.JSON)), null);
-		this.pattern = pattern;
+		this.pattern = JsonArguments.asJsonb(pattern);
 	}
 
 	@Override

@@ -21,7 +21,7 @@ final class SqliteJsonMergepatchFunction extends AbstractJsonMergepatchFunction 
 	@Override
 	public void render(SqlAppender sql, List<? extends SqlAstNode> arguments, ReturnableType<?> type,
 			SqlAstTranslator<?> walker) {
-		sql.appendSql("json_patch(".repeat(arguments.size() - 1));
+		sql.appendSql(JsonArguments.CAST + "json_patch(".repeat(arguments.size() - 1));
 		// as on PostgreSQL, NULL is an empty document
 		sql.appendSql("coalesce(");
 		arguments.get(0).accept(walker);
@@ -31,6 +31,7 @@ final class SqliteJsonMergepatchFunction extends AbstractJsonMergepatchFunction 
 			patch.accept(walker);
 			sql.appendSql(')');
 		}
+		sql.appendSql(JsonArguments.AS_JSONB);
 	}
 
 }

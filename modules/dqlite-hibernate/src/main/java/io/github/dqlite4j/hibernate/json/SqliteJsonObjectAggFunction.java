@@ -26,14 +26,14 @@ final class SqliteJsonObjectAggFunction extends JsonObjectAggFunction {
 		JsonArguments.reject(
 				(arguments.uniqueKeysBehavior() == JsonObjectAggUniqueKeysBehavior.WITH) ? "with unique keys" : null,
 				getName());
-		sqlAppender.appendSql("json(nullif(json_group_object(");
+		sqlAppender.appendSql(JsonArguments.CAST + "nullif(json_group_object(");
 		arguments.key().accept(translator);
 		sqlAppender.appendSql(',');
 		JsonArguments.appendValue(sqlAppender, arguments.value(), translator);
 		sqlAppender.appendSql(')');
 		boolean dropNulls = arguments.nullBehavior() != JsonNullBehavior.NULL;
 		JsonArguments.appendFilter(sqlAppender, filter, dropNulls ? arguments.value() : null, translator);
-		sqlAppender.appendSql(",'{}'))");
+		sqlAppender.appendSql(",'{}')" + JsonArguments.AS_JSONB);
 	}
 
 }

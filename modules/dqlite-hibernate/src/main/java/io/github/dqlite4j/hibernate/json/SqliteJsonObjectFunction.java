@@ -31,7 +31,7 @@ final class SqliteJsonObjectFunction extends JsonObjectFunction {
 					IntStream.range(0, pairs).mapToObj((i) -> sqlAstArguments.get(2 * i + 1)).toList(), walker);
 			return;
 		}
-		sqlAppender.appendSql("json_object(");
+		sqlAppender.appendSql(JsonArguments.CAST + "json_object(");
 		String separator = "";
 		for (int index = 0; index + 1 < sqlAstArguments.size(); index += 2) {
 			sqlAppender.appendSql(separator);
@@ -40,7 +40,7 @@ final class SqliteJsonObjectFunction extends JsonObjectFunction {
 			JsonArguments.appendValue(sqlAppender, sqlAstArguments.get(index + 1), walker);
 			separator = ",";
 		}
-		sqlAppender.appendSql(')');
+		sqlAppender.appendSql(")" + JsonArguments.AS_JSONB);
 	}
 
 }

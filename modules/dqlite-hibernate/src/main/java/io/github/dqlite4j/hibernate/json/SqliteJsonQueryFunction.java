@@ -22,11 +22,11 @@ final class SqliteJsonQueryFunction extends JsonQueryFunction {
 		JsonArguments.reject(arguments.wrapMode(), getName());
 		JsonArguments.reject(arguments.errorBehavior(), getName());
 		JsonArguments.reject(arguments.emptyBehavior(), getName());
-		sqlAppender.appendSql('(');
+		sqlAppender.appendSql(JsonArguments.CAST);
 		arguments.jsonDocument().accept(walker);
 		sqlAppender.appendSql("->");
 		arguments.jsonPath().accept(walker);
-		sqlAppender.appendSql(')');
+		sqlAppender.appendSql(JsonArguments.AS_JSONB);
 	}
 
 }

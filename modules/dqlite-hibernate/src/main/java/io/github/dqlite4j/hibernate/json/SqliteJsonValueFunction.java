@@ -37,7 +37,9 @@ final class SqliteJsonValueFunction extends JsonValueFunction {
 		JdbcType type = (target != null) ? target.getJdbcMapping().getJdbcType() : null;
 		if (type == null || type.isString()) {
 			// json_extract gives 1 for true, and 1.5 for 1.50
-			return "case json_type(?1,?2) when 'null' then null when 'text' then " + value + " else trim(?1->?2) end";
+			return "case json_type(?1,?2) when 'null' then null when 'text' then " + value
+					+ " when 'integer' then trim(?1->?2) else cast(" + JsonArguments.asJsonb("?1->?2")
+					+ " as text) end";
 		}
 		return type.isInteger() ? "cast(" + value + " as integer)"
 				: JsonComponents.read(value, type.getDefaultSqlTypeCode());
