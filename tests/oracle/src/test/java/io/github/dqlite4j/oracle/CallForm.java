@@ -57,7 +57,7 @@ record CallForm(String text, Function<List<Operand>, Resolution> resolver) {
 		fix("JSONB_SET", "# '{0}' #");
 		fix("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT JSON_OBJECT_AGG JSONB_OBJECT_AGG", "'k' #", "# 'v'");
 		fix("JSONB_PATH_EXISTS JSONB_PATH_QUERY_FIRST JSONB_PATH_QUERY_ARRAY", "# '$[0]'");
-		fix("JSONB_EXISTS_ANY JSONB_EXISTS_ALL", "# '{ab3}'");
+		fix("JSONB_EXISTS_ANY JSONB_EXISTS_ALL JSONB_DELETE_PATH", "# '{ab3}'");
 	}
 
 	private static void fix(String names, String... arguments) {

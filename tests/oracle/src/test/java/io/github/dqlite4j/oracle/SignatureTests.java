@@ -164,8 +164,8 @@ class SignatureTests {
 	}
 
 	/**
-	 * Compare values without the last digits of doubles, the blanks of JSON and the zone
-	 * of instants.
+	 * Compare values without the last digits of doubles, the blanks of a json and the
+	 * zone of instants.
 	 */
 	private static boolean isSame(String type, String expected, String actual) {
 		if ((type.equals("float8") || type.equals("numeric"))
@@ -173,7 +173,7 @@ class SignatureTests {
 			return Math.abs(Double.parseDouble(expected) - Double.parseDouble(actual)) <= Math
 				.abs(Double.parseDouble(expected)) * 1e-13;
 		}
-		String ignored = type.startsWith("json") ? " " : type.startsWith("timestamp") ? "(\\.0|\\+00)$" : "^$";
+		String ignored = type.equals("json") ? " " : type.startsWith("timestamp") ? "(\\.0|\\+00)$" : "^$";
 		return expected.replaceAll(ignored, "").equals(actual.replaceAll(ignored, ""));
 	}
 

@@ -63,11 +63,12 @@ public final class JsonOperators {
 	 * operands.
 	 */
 	public static @Nullable List<String> forms(Context context, List<Value> operands) throws SQLException {
+		// what one of SQLite's functions has made has no type, and no blanks either
+		if (context.target().hasForms() && operands.stream().anyMatch((value) -> value.is(Kind.JSON))) {
+			return inForm(context, operands);
+		}
 		if (!areDocuments(operands)) {
 			return null;
-		}
-		if (context.target().hasForms()) {
-			return inForm(context, operands);
 		}
 		if (!context.isQueryOrWrite()) {
 			return context.failsClosed() ? withoutBlanks(context, operands) : null;

@@ -3,9 +3,13 @@ package io.github.dqlite4j.jdbc.internal.translation.json;
 import java.sql.SQLException;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -54,7 +58,7 @@ public final class JsonParts {
 		String string = findsScalar ? part + " ->> '$'" : plain;
 		// the concatenation drops SQLite's mark of JSON, so another document quotes it
 		String number = context.isQueryOrWrite() ? part + " || ''" : part;
-		String text = hasText(context, document) ? JsonbTexts.unquoted(context, document, part, string)
+		String text = hasText(context, document) ? unquoted(context, document, key, part, string)
 				: "CASE WHEN typeof(" + string + ") IN ('integer', 'real') THEN " + number + " ELSE " + string + " END";
 		return context.hasPostgresRules()
 				? Value.of(text, SqlType.of(Kind.TEXT), Form.JSON_PART).around(Value.of(plain, Kind.UNKNOWN))
@@ -101,6 +105,45 @@ public final class JsonParts {
 		return Value.of("iif(%1$s.type IN ('text', 'null'), %1$s.atom, %2$s)".formatted(row, other), Kind.TEXT);
 	}
 
+	/**
+	 * Return a part of a {@code jsonb} as a text. A call into Java takes longer than the
+	 * rest of a row, so the part of a column only gets one if it needs it. That repeats
+	 * the document, which is too much for one that is calculated.
+	 * @param part its JSON
+	 * @param string its text, if it is a string
+	 */
+	private static String unquoted(Context context, Value document, Value key, String part, String string)
+			throws SQLException {
+		Table.Column column = source(context, document);
+		if (column == null) {
+			return "CASE WHEN %s < '#' THEN %s ELSE %s END".formatted(part, string,
+					JsonbTexts.of("nullif(" + part + ", 'null')", null));
+		}
+		String type = (key.known() != null && key.is(Kind.TEXT))
+				? container(document) + ", " + context.derive(key, JsonParts::asPath) : part;
+		// the operator -> drops the blanks, but leaves the digits as they are
+		String numbers = (column.type().form() == StoredForm.JSONB) ? ""
+				: " WHEN 'real' THEN iif(%2$s GLOB '*[^0-9.]*', %4$s, %2$s || '')"
+						+ " WHEN 'integer' THEN ifnull(nullif(%2$s, '-0'), 0) || ''";
+		return ("CASE json_type(%1$s) WHEN 'text' THEN %3$s WHEN 'object' THEN %4$s WHEN 'array' THEN %4$s" + numbers
+				+ " ELSE nullif(%2$s, 'null') || '' END")
+			.formatted(type, part, string, JsonbTexts.of(part, null));
+	}
+
+	/**
+	 * Return the column that a document is, or is a part of.
+	 */
+	private static Table.@Nullable Column source(Context context, Value document) {
+		Expression whole = document.origin().node();
+		if (document.column() != null || whole == null || !(whole.bare() instanceof Expression.Binary)) {
+			return document.column();
+		}
+		while (whole.bare() instanceof Expression.Binary step && step.operator().equals("->")) {
+			whole = step.left();
+		}
+		return context.analysis().of(whole).column();
+	}
+
 	private static boolean hasText(Context context, Value document) {
 		return document.type().isJsonb() && context.target().hasForms();
 	}
@@ -118,8 +161,19 @@ public final class JsonParts {
 	 */
 	private static Value escaped(Context context, Value key) throws SQLException {
 		return (key.known() == null || !key.is(Kind.TEXT) || !context.isQueryOrWrite()) ? key
-				: key.withSql(context.derive(key, (given) -> (given instanceof String text && !text.startsWith("$"))
-						? text.replace("\\", "\\\\").replace("\"", "\\\"") : given));
+				: key.withSql(context.derive(key, (given) -> isKey(given) ? escaped(given.toString()) : given));
+	}
+
+	private static Object asPath(Object given) {
+		return isKey(given) ? "$.\"" + escaped(given.toString()) + '"' : given;
+	}
+
+	private static boolean isKey(Object given) {
+		return given instanceof String text && !text.startsWith("$");
+	}
+
+	private static String escaped(String key) {
+		return key.replace("\\", "\\\\").replace("\"", "\\\"");
 	}
 
 	private static String plain(Expression.Binary step, Value document, Value key) throws SQLException {

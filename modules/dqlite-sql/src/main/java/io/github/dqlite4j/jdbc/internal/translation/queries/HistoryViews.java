@@ -12,9 +12,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
@@ -25,7 +28,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.StoredRows;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the columns of {@code dolt_history_…} and {@code dolt_diff_…} the types of their
@@ -101,6 +103,8 @@ final class HistoryViews {
 				continue;
 			}
 			StoredType type = commonType(types.get(column), images, column);
+			// earlier commits keep their documents as they were written
+			type = (type.form() == StoredForm.JSONB) ? type.withForm(StoredForm.NONE) : type;
 			boolean untyped = prefixed && types.containsKey(column) && !type.declared().isEmpty();
 			columns.add(new HistoryColumn(label, type, untyped ? now : null, null));
 		}

@@ -4,11 +4,9 @@ import java.sql.SQLException;
 
 import org.jspecify.annotations.Nullable;
 
-import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
-import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
@@ -76,34 +74,6 @@ public final class JsonbTexts {
 	 */
 	public static String of(String document, @Nullable String name) {
 		return "dqlite_jsonb(" + document + ", " + ((name != null) ? Quoting.literal(name) : "NULL") + ")";
-	}
-
-	/**
-	 * Return a part of a {@code jsonb} as {@code ->>} gives it. Strings and most numbers
-	 * need no call into Java.
-	 * @param part its JSON
-	 * @param string its text, if it is a string
-	 */
-	public static String unquoted(Context context, Value document, String part, String string) {
-		// the bit 32 makes a brace of a bracket, and leaves the quote
-		String sql = hasStoredNumbers(context, document)
-				? "CASE unicode(%1$s) | 32 WHEN 34 THEN %2$s WHEN 123 THEN " + of("%1$s", null)
-						+ " ELSE nullif(%1$s, 'null') || '' END"
-				: "CASE WHEN %1$s < '#' THEN %2$s ELSE " + of("nullif(%1$s, 'null')", null) + " END";
-		return sql.formatted(part, string);
-	}
-
-	/**
-	 * The operator {@code ->} drops the blanks, but leaves the digits as they are.
-	 */
-	private static boolean hasStoredNumbers(Context context, Value document) {
-		Expression source = document.origin().node();
-		SqlType type = document.type();
-		while (source != null && source.bare() instanceof Expression.Binary step && step.operator().equals("->")) {
-			source = step.left();
-			type = (source.bare() instanceof Expression.Name) ? context.analysis().of(source).type() : type;
-		}
-		return type.form() == StoredForm.JSONB;
 	}
 
 }
