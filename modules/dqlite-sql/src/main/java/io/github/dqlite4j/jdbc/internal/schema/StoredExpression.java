@@ -16,8 +16,11 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Reference;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -246,12 +249,13 @@ public record StoredExpression(Place place, Place translation, @Nullable String 
 	}
 
 	private static List<Place> references(String sql) throws SQLException {
-		String start = "SELECT ";
-		List<Reference> ofExpression = Reference.in(start + sql);
-		if (ofExpression == null) {
-			return Reference.renamableIn(sql);
+		Statement tree = StatementParser.read(sql).tree();
+		if (tree instanceof Query || tree instanceof Statement.Insert || tree instanceof Statement.Change) {
+			return Reference.renamableIn(sql, tree);
 		}
-		return ofExpression.stream()
+		String start = "SELECT ";
+		return Objects.requireNonNullElse(Reference.in(start + sql), List.<Reference>of())
+			.stream()
 			.map((name) -> new Place(sql, name.place().start() - start.length(), name.place().end() - start.length()))
 			.toList();
 	}

@@ -46,14 +46,6 @@ public final class StoredRounding {
 	}
 
 	/**
-	 * Return a new translation of stored SQL with the comments of the old one. It was
-	 * made from a text in which each rounding looks written.
-	 */
-	public static String following(String before, String after) {
-		return isByColumns(before) ? after.replace(AS_WRITTEN, BY_COLUMN) : after;
-	}
-
-	/**
 	 * Return stored SQL without the comments.
 	 */
 	public static String unmarked(String stored) {

@@ -39,13 +39,12 @@ public record Reference(Place place, boolean labels) {
 	 * Return the references of a statement, the tables that it names behind a keyword,
 	 * and the columns that it writes, in their order.
 	 */
-	public static List<Place> renamableIn(String sql) throws SQLException {
+	public static List<Place> renamableIn(String sql, Statement tree) throws SQLException {
 		List<Place> values = Objects.requireNonNullElse(in(sql), List.<Reference>of())
 			.stream()
 			.map(Reference::place)
 			.toList();
-		Place listed = (StatementParser.read(sql).tree() instanceof Statement.Insert insert && insert.query() != null)
-				? insert.names() : null;
+		Place listed = (tree instanceof Statement.Insert insert && insert.query() != null) ? insert.names() : null;
 		List<Place> names = new ArrayList<>(values);
 		List<SqlToken> tokens = SqlTokens.all(sql);
 		for (int i = 1; i < tokens.size(); i++) {

@@ -17,9 +17,6 @@ public enum Difference {
 			"In a CHECK, a generated column, an index or a trigger, this drops the fraction that a query keeps. "
 					+ "Cast an operand to double precision or to integer"),
 
-	STORED_LIMIT("In a trigger, a negative LIMIT gives all rows, and a negative OFFSET counts as 0. "
-			+ "PostgreSQL refuses both. Write greatest(n, 0)"),
-
 	APPROXIMATE("Roots, powers and logarithms of decimals have only 15 digits. Round the result, or use BigDecimal"),
 
 	DOUBLE_AS_TEXT(

@@ -102,13 +102,6 @@ public final class StoredCalculations {
 	}
 
 	/**
-	 * Return SQL with plain operators for its decimals.
-	 */
-	public static String plainDecimals(String sql) {
-		return replace(withoutDecimalTexts(sql), OF_DECIMALS);
-	}
-
-	/**
 	 * Return SQL without the conversions of {@link DecimalTexts}.
 	 */
 	public static String withoutDecimalTexts(String sql) {
@@ -124,14 +117,7 @@ public final class StoredCalculations {
 	}
 
 	/**
-	 * Return SQL that neither pads nor cuts the times that it compares.
-	 */
-	public static String plainTimes(String sql) {
-		return replace(sql, OF_TIMES);
-	}
-
-	/**
-	 * Return the result of {@link #plainDecimals} without the rounding to a scale.
+	 * Return the result of {@link #written} without the rounding to a scale.
 	 */
 	public static String withoutRounding(String sql, int scale) {
 		return replace(sql, List.of(new Shape("round(#, " + scale + ")", "(%s)")));
