@@ -24,23 +24,35 @@ class MergeConstraintTests {
 
 	private static final String TABLE = "CREATE TABLE t (id INT PRIMARY KEY, name VARCHAR(5), n INT DEFAULT 1, p NUMERIC(4,2));";
 
+	private static final String OLD_INDEX = SqlParser.verbatim("CREATE UNIQUE INDEX u ON t (lower(name))");
+
 	@RegisterExtension
 	static final TestNode node = new TestNode();
 
 	private Connection diverge(String start, String onBranch, String onMain) throws SQLException {
 		Connection main = node.connect("?versions=true");
-		run(main, TABLE + start, "CALL dolt_commit('-Am', 'start')", "CALL dolt_branch('f')", onMain);
+		run(main, TABLE, start, "CALL dolt_commit('-Am', 'start')", "CALL dolt_branch('f')", onMain);
 		run(node.connect("?branch=f"), onBranch, "CALL dolt_commit('-Am', 'work')");
 		return main;
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "(lower(name))", "(n, upper(name)) WHERE n > 0", "(lower(name::text) DESC)",
-			"(p) NULLS NOT DISTINCT" })
+			"(lower(trim(name)))", "((name::citext))", "(p) NULLS NOT DISTINCT" })
 	void uniqueKeyHolds(String key) throws SQLException {
 		String insert = "INSERT INTO t (id, name) VALUES (1, 'Émile')";
 		Connection main = diverge("CREATE UNIQUE INDEX u ON t " + key, insert,
 				"INSERT INTO t (id, name) VALUES (2, 'émile')");
+		assertIsRefusedUntilMended(main, insert);
+	}
+
+	@Test
+	void olderUniqueKeyHolds() throws SQLException {
+		String insert = "INSERT INTO t (id, name) VALUES (1, 'Émile')";
+		assertIsRefusedUntilMended(diverge(OLD_INDEX, insert, "INSERT INTO t (id, name) VALUES (2, 'émile')"), insert);
+	}
+
+	private static void assertIsRefusedUntilMended(Connection main, String insert) throws SQLException {
 		for (String sql : List.of(insert, "CALL dolt_merge('f')", "CALL dolt_cherry_pick('f', '--force')")) {
 			assertThatThrownBy(() -> run(main, sql), sql).hasFieldOrPropertyWithValue("SQLState", "23505");
 		}
@@ -51,7 +63,7 @@ class MergeConstraintTests {
 
 	@Test
 	void pairThatWasThereBeforeStopsNoMerge() throws SQLException {
-		Connection main = diverge("CREATE UNIQUE INDEX u ON t (lower(name))", "INSERT INTO t (id) VALUES (3)",
+		Connection main = diverge(OLD_INDEX, "INSERT INTO t (id) VALUES (3)",
 				SqlParser.verbatim("INSERT INTO t (id, name) VALUES (1, 'É'), (2, 'é')"));
 		run(main, "CALL dolt_merge('f')");
 		assertThat(query(main, "SELECT id FROM t")).hasSize(3);

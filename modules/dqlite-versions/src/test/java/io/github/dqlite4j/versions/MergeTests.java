@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.github.dqlite4j.versions.TestNode.query;
 import static io.github.dqlite4j.versions.TestNode.run;
@@ -311,16 +313,21 @@ class MergeTests {
 		assertThat(query(this.main, "SELECT * FROM dolt_status")).containsExactly("person f modified");
 	}
 
-	@Test
-	void keysAreComparedWithTheirCollation() throws SQLException {
-		begin("CREATE TABLE login (name TEXT PRIMARY KEY COLLATE NOCASE, mail TEXT)",
-				"INSERT INTO login VALUES ('Bob', 'b')");
-		run(this.main, "INSERT INTO login VALUES ('Ada', 'ours')", "UPDATE login SET name = 'bob' WHERE name = 'Bob'");
-		run(this.branch, "INSERT INTO login VALUES ('ada', 'theirs')", "DELETE FROM login WHERE name = 'Bob'");
+	@ParameterizedTest
+	@CsvSource({ "TEXT COLLATE NOCASE, Ada, ada", "CITEXT, Äda, äda" })
+	void keysAreComparedWithTheirCollation(String type, String ours, String theirs) throws SQLException {
+		begin("CREATE TABLE login (name " + type + " PRIMARY KEY, mail TEXT)", "INSERT INTO login VALUES ('Bob', 'b')");
+		run(this.main, "INSERT INTO login VALUES ('" + ours + "', 'ours')",
+				"UPDATE login SET name = 'bob' WHERE name = 'Bob'");
+		run(this.branch, "INSERT INTO login VALUES ('" + theirs + "', 'theirs')",
+				"DELETE FROM login WHERE name = 'Bob'");
 		assertRejected(this::merge, "both sides have changed 2 row(s)");
-		assertThat(query(this.main, "SELECT name FROM login")).containsExactlyInAnyOrder("Ada", "bob");
+		assertThat(query(this.main, "SELECT name FROM login")).containsExactlyInAnyOrder(ours, "bob");
 		merge(MergeOptions.DEFAULT.withResolver(ConflictResolver.THEIRS));
-		assertThat(query(this.main, "SELECT name FROM login")).containsExactly("ada");
+		assertThat(query(this.main, "SELECT name FROM login")).containsExactly(theirs);
+		// a plain SQLite could not read such a table
+		assertThat(query(this.main, "SELECT name FROM sqlite_schema WHERE sql GLOB '*dqlite_citext*WITHOUT ROWID'"))
+			.isEmpty();
 	}
 
 	@Test

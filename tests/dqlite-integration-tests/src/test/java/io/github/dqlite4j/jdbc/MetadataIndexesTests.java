@@ -30,6 +30,15 @@ class MetadataIndexesTests extends AbstractMetadataTests {
 	}
 
 	@Test
+	void showsWhatWasWrittenWithThePresentNames() throws SQLException {
+		execute("create table t(a text, doc jsonb)",
+				"create unique index u on t (lower(trim(a)) desc, ((doc ->> 'n')::int)) where a ilike 'é%'",
+				"alter table t rename column a to b");
+		assertThat(indexes("t", false)).containsExactly("t|u|0|1|lower(trim(\"b\"))|D|\"b\" ilike 'é%'",
+				"t|u|0|2|((doc ->> 'n')::int)|A|\"b\" ilike 'é%'");
+	}
+
+	@Test
 	void namesIndexesAfterTheirConstraints() throws SQLException {
 		execute("create table t(k text, a int, b int unique, constraint pk_t primary key (k), "
 				+ "constraint uq_ab unique (a, b))");

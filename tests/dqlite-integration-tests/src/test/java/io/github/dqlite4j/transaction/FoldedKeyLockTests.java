@@ -3,24 +3,29 @@ package io.github.dqlite4j.transaction;
 import java.sql.PreparedStatement;
 import java.util.List;
 
-import io.github.dqlite4j.testing.InProcessNode;
-import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import io.github.dqlite4j.testing.InProcessNode;
+import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for a unique index on {@code lower} or {@code upper} beside transactions with row
- * locks. Beyond ASCII, a query checks it.
+ * locks. Beyond ASCII, a query checks an older one.
  */
 @Tag("slow")
+@ParameterizedClass
+@ValueSource(strings = { "", "/* verbatim */ " })
 class FoldedKeyLockTests {
 
 	private static final String OPTIONS = "busyTimeout=5m";
@@ -29,6 +34,9 @@ class FoldedKeyLockTests {
 
 	@RegisterExtension
 	static final InProcessNode node = InProcessNode.ofEngine();
+
+	@Parameter
+	String age;
 
 	@AutoClose
 	private SteppedClient first;
@@ -39,9 +47,10 @@ class FoldedKeyLockTests {
 	@BeforeEach
 	void createTables() throws Exception {
 		Sql.execute(node.url(), "create table person (id bigint primary key, email text)",
-				"create unique index on person (lower(email))", "insert into person values (8, 'a'), (9, 'b')",
+				this.age + "create unique index by_mail on person (lower(email))",
+				"insert into person values (8, 'a'), (9, 'b')",
 				"create table tag (owner bigint, name text, gone boolean default false)",
-				"create unique index on tag (owner, upper(name)) where not gone",
+				this.age + "create unique index by_name on tag (owner, upper(name)) where not gone",
 				"insert into tag values (7, 'été', true)");
 		this.first = new SteppedClient(node, OPTIONS);
 		this.second = new SteppedClient(node, OPTIONS);
@@ -91,9 +100,22 @@ class FoldedKeyLockTests {
 		assertThat(this.second.answer()).isEqualTo("1");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "create table city (name citext unique)",
+			"create table city (name text); create unique index on city (lower(trim(name)))" })
+	void otherKeysThatIgnoreTheCaseWaitToo(String definition) throws Exception {
+		Sql.execute(node.url(), definition);
+		this.first.runs("insert into city values ('Öl')");
+		this.second.runs("insert into city values ('ol')");
+		this.second.waitsIn("insert into city values ('öl')");
+		this.first.runs("commit");
+		assertThat(this.second.answer()).startsWith("23505");
+	}
+
 	@Test
 	void termMayHaveParentheses() throws Exception {
-		this.first.runs("create table city (name text)", "create unique index on city ((lower((name))))", "commit",
+		this.first.runs("create table city (name text)",
+				this.age + "create unique index by_city on city ((lower((name))))", "commit",
 				"insert into city values ('Öl')");
 		this.second.waitsIn("insert into city values ('öl')");
 		this.first.runs("commit");

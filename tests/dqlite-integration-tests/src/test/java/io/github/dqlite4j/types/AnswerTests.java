@@ -202,7 +202,7 @@ class AnswerTests {
 		}
 	}
 
-	private static void check(Connection connection, String step) throws SQLException {
+	static void check(Connection connection, String step) throws SQLException {
 		String[] parts = step.split(" =>", -1);
 		String expected = (parts.length > 1) ? parts[1].strip() : null;
 		if (expected != null && expected.startsWith("!")) {

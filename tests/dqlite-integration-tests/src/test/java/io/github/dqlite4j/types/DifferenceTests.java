@@ -43,7 +43,7 @@ class DifferenceTests {
 				"create table tree (id int primary key, up int references tree on delete cascade)",
 				"create table land (code /* no stored form */ char(3), name text)",
 				"create table given (id integer primary key, n int)",
-				"create table counted (id serial primary key, n int)", "create unique index on land (lower(name))");
+				"create table counted (id serial primary key, n int)");
 	}
 
 	@ParameterizedTest
@@ -63,7 +63,6 @@ class DifferenceTests {
 			create table t (n num); select sum(n) from t                          | t.n: Fractions
 			insert into land (code) values (?[text de])                           | land.code: This older CHAR(n)
 			update land set code = 'de '                                          | land.code: This older CHAR(n)
-			insert into land (name) select name from item                         | land: A unique index
 			select count(*) from land group by code                               | land.code: This older CHAR(n)
 			select distinct code from land                                        | land.code: This older CHAR(n)
 			update land set code = name                                           | land.code: This older CHAR(n)

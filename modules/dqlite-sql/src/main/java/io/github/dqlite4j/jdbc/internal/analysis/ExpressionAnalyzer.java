@@ -129,7 +129,9 @@ final class ExpressionAnalyzer {
 		if (expression instanceof Expression.Subquery subquery) {
 			Analysis.OfQuery rows = this.queries.query(subquery.query(), names);
 			SqlType single = (rows.row().fields().size() == 1) ? rows.row().at(0).type() : SqlType.UNKNOWN;
-			return Facts.of(subquery.exists() ? SqlType.of(Kind.BOOLEAN) : single)
+			return IgnoredCase
+				.of(subquery, Facts.of(subquery.exists() ? SqlType.of(Kind.BOOLEAN) : single),
+						List.of(rows.row().at(0)))
 				.with(rows.traits())
 				.with(rows.row().at(0).doubleText())
 				.orAs(subquery.exists() ? Set.of() : rows.row().at(0).otherKinds())
@@ -152,7 +154,8 @@ final class ExpressionAnalyzer {
 		}
 		List<Facts> sources = (expression instanceof Expression.Case choice)
 				? choice.results().stream().map(this.analysis::of).toList() : operands;
-		facts = facts.with(DoubleText.of(expression, facts, sources))
+		facts = IgnoredCase.of(expression, facts, sources)
+			.with(DoubleText.of(expression, facts, sources))
 			.orAs(OtherKinds.of(expression, facts.type(), sources));
 		for (Facts source : sources) {
 			facts = facts.orderedLike(source);

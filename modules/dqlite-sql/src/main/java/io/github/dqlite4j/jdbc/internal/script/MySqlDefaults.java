@@ -66,7 +66,7 @@ final class MySqlDefaults {
 				if (type != null && type.isCharacter() && type != CatalogType.JSON
 						&& !column.has(Constraint.Kind.COLLATE)
 						&& SqlTokens.all(column.place().text()).stream().noneMatch((token) -> token.is("BINARY"))) {
-					text.put(column.place().behind(), " COLLATE NOCASE");
+					text.put(column.place().behind(), " COLLATE utf8mb4_general_ci");
 				}
 			}
 			return text.text();

@@ -49,6 +49,23 @@ public final class Cases {
 	}
 
 	/**
+	 * Return a text in which each occurrence of a part, in any case, is spelled like the
+	 * part. A search in the result then ignores the case.
+	 */
+	public static String respell(String text, String part) {
+		// no mapping changes the length of a text
+		String folded = lower(text);
+		String wanted = lower(part);
+		StringBuilder respelled = new StringBuilder(text);
+		int at = part.isEmpty() ? -1 : folded.indexOf(wanted);
+		while (at >= 0) {
+			respelled.replace(at, at + part.length(), part);
+			at = folded.indexOf(wanted, at + part.length());
+		}
+		return respelled.toString();
+	}
+
+	/**
 	 * Return the letters beyond ASCII that a mapping changes, in their order.
 	 */
 	public static String changedBeyondAscii(boolean upper) {

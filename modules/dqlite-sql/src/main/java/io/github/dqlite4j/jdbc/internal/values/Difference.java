@@ -38,9 +38,6 @@ public enum Difference {
 
 	PADDING("This older CHAR(n) is not padded with blanks, and blanks at the end count in keys, groups and functions. Run dqlite convert, or ALTER COLUMN … TYPE with its type"),
 
-	CASE_OF_KEY(
-			"A unique index on lower or upper compares the rows of one INSERT … SELECT with each other by their ASCII letters only. Select DISTINCT ON that expression"),
-
 	ADDRESS_AS_BYTES(
 			"This older column stores an IP address as bytes, which keys, joins, functions and getString do not take for its text. Run dqlite convert, or ALTER COLUMN … TYPE with its type"),
 

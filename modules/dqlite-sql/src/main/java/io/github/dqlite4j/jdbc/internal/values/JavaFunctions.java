@@ -29,6 +29,7 @@ public final class JavaFunctions {
 		table.add(new JavaFunction("dqlite_inet", 2, 1, (x) -> NetworkAddress.inet(x.value(0), x.textOrNull(1))));
 		table.add(new JavaFunction("dqlite_cidr", 2, 1, (x) -> NetworkAddress.cidr(x.value(0), x.textOrNull(1))));
 		table.add(new JavaFunction("dqlite_macaddr", 2, 1, (x) -> NetworkAddress.mac(x.value(0), x.textOrNull(1))));
+		table.add(new JavaFunction("dqlite_respell", 2, (x) -> Cases.respell(x.text(0), x.text(1))));
 		return List.copyOf(table);
 	}
 

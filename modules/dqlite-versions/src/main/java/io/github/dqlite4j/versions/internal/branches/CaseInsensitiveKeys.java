@@ -21,8 +21,8 @@ import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 
 /**
- * Checks unique indexes on {@code lower} and {@code upper} after a merge. The engine only
- * knows the case of ASCII letters. The driver sees to the others in each INSERT, but a
+ * Checks older unique indexes on {@code lower} and {@code upper} after a merge. They only
+ * know the case of ASCII letters. The driver sees to the others in each INSERT, but a
  * merge writes verbatim.
  *
  * @param branches all branches

@@ -14,7 +14,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
+import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Literals;
@@ -22,7 +26,6 @@ import io.github.dqlite4j.versions.internal.storage.Parts;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes rows of a table by their keys, many at a time.
@@ -84,10 +87,11 @@ final class TableRows {
 	private List<@Nullable Object> comparable(List<@Nullable Object> key) {
 		List<@Nullable Object> values = key;
 		for (int i = 0; i < key.size(); i++) {
-			if (this.shape.key().getOrDefault(this.key.get(i), "").endsWith(" NOCASE")
-					&& key.get(i) instanceof String text) {
+			String type = this.shape.key().getOrDefault(this.key.get(i), "");
+			boolean ofAscii = type.endsWith(" NOCASE");
+			if ((ofAscii || type.endsWith(CitextColumn.COLLATION)) && key.get(i) instanceof String text) {
 				values = new ArrayList<>(values);
-				values.set(i, Literals.lowerCase(text));
+				values.set(i, ofAscii ? Literals.lowerCase(text) : Cases.lower(text));
 			}
 		}
 		return values;

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
 import io.github.dqlite4j.jdbc.internal.translation.model.StoredRows;
 
 /**
@@ -42,9 +43,9 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	private static final Pattern COLUMN = Pattern.compile("[#@]");
 
 	private static final List<String> TABLES = List.of(
-			"CREATE TABLE vc_d_{n} (vc_old INTEGER NOT NULL, {definitions}, PRIMARY KEY ({key: #})) WITHOUT ROWID", """
+			"CREATE TABLE vc_d_{n} (vc_old INTEGER NOT NULL, {definitions}, PRIMARY KEY ({key: #})){storage}", """
 					CREATE TABLE vc_h_{n} (vc_gen INTEGER NOT NULL, vc_old INTEGER NOT NULL, {definitions},
-						PRIMARY KEY (vc_gen, {key: #})) WITHOUT ROWID""",
+						PRIMARY KEY (vc_gen, {key: #})){storage}""",
 			"CREATE INDEX vc_x_{n} ON vc_h_{n} ({key: #}, vc_gen)");
 
 	/**
@@ -53,7 +54,7 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	private static final String MERGED = """
 			CREATE TABLE IF NOT EXISTS vc_m_{n} (vc_run INTEGER NOT NULL, vc_seq INTEGER NOT NULL,
 				vc_after INTEGER NOT NULL, vc_exists INTEGER NOT NULL, {definitions},
-				PRIMARY KEY ({key: #}, vc_run, vc_seq, vc_after)) WITHOUT ROWID""";
+				PRIMARY KEY ({key: #}, vc_run, vc_seq, vc_after)){storage}""";
 
 	/**
 	 * <code>{keep}</code> stores the {@link DisplacedRows}. <code>{hold}</code> keeps the
@@ -331,6 +332,10 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 			case "exists" ->
 				this.shape.columns().isEmpty() ? "0" : "(t." + Database.quote(key.iterator().next()) + " IS NOT NULL)";
 			case "definitions" -> this.columns.stream().map(this.shape::definition).collect(Collectors.joining(", "));
+			// a plain SQLite can't read a table that is sorted by our collation
+			case "storage" ->
+				this.shape.key().values().stream().anyMatch((type) -> type.endsWith(CitextColumn.COLLATION)) ? ""
+						: " WITHOUT ROWID";
 			case "allKeys" -> ALL_KEYS;
 			case "blame" -> blame("t", Long.MAX_VALUE);
 			case "text" -> repeat(key, " || ',' || ", "hex(" + match.group(3) + ")");

@@ -325,7 +325,8 @@ final class ColumnActions {
 	 * @param collation the clause
 	 */
 	static void setCollations(TableAlteration alteration, Constraint.Collation collation) throws SQLException {
-		String clause = Collations.stored(collation);
+		String clause = CollationNames.ignoresCase(collation.name())
+				? Collations.ignoringCase(alteration.session().allHaveForms()) : Collations.stored(collation);
 		for (ColumnDraft column : alteration.draft().columns()) {
 			if (TypeConversion.isText(column.type()) && (!clause.isEmpty() || column.has(Kind.COLLATE))) {
 				column.set(Kind.COLLATE, clause.isEmpty() ? null : Clause.of(column.name(), clause));

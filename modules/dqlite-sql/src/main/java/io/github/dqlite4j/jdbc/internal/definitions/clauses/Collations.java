@@ -8,6 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
 import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -18,7 +19,7 @@ import io.github.dqlite4j.jdbc.internal.text.DialectAdvice;
 /**
  * Writes the COLLATE of a column or an index for SQLite.
  * <p>
- * {@code COLLATE utf8mb4_general_ci} becomes {@code COLLATE NOCASE}.
+ * {@code COLLATE utf8mb4_general_ci} becomes {@code COLLATE dqlite_citext} for a column.
  */
 public final class Collations {
 
@@ -68,6 +69,14 @@ public final class Collations {
 					"Unlike in MySQL, texts such as those of {} are case-sensitive, and a backslash in a literal is no escape. {}",
 					table.name(), DialectAdvice.MYSQL_SCRIPTS);
 		}
+	}
+
+	/**
+	 * Return the clause of a new column that ignores the case.
+	 * @param ofAllLetters whether every member of the cluster knows more than ASCII
+	 */
+	public static String ignoringCase(boolean ofAllLetters) {
+		return ofAllLetters ? "COLLATE " + CitextColumn.COLLATION : IGNORING_CASE;
 	}
 
 	/**

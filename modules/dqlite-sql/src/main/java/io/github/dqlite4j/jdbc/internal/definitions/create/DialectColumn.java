@@ -148,22 +148,26 @@ final class DialectColumn {
 	 */
 	private String impliedCollation() throws SQLException {
 		if (IGNORING_CASE.contains(this.type.name())) {
-			return Collations.IGNORING_CASE;
+			return ignoringCase();
 		}
 		if (!DatabaseOrder.appliesTo(this.type) || !EnumColumn.labels(this.column).isEmpty()) {
 			return "";
 		}
 		if (!this.table.collation().isEmpty()) {
-			return this.table.collation();
+			return this.table.collation().equals(Collations.IGNORING_CASE) ? ignoringCase() : this.table.collation();
 		}
 		return (this.table.takesOrder() && this.table.surroundings().sortsAlphabetically()) ? DatabaseOrder.MARK : "";
+	}
+
+	private String ignoringCase() throws SQLException {
+		return Collations.ignoringCase(this.table.surroundings().knowsAllCases());
 	}
 
 	/**
 	 * In PostgreSQL, a {@code citext} ignores the case under each collation.
 	 */
 	private void translateCollation(Constraint clause, Constraint.Collation collation) throws SQLException {
-		String stored = Collations.stored(collation);
+		String stored = CollationNames.ignoresCase(collation.name()) ? ignoringCase() : Collations.stored(collation);
 		if (IGNORING_CASE.contains(this.type.name()) && CollationNames.isForeign(collation.name())) {
 			if (CollationNames.isByCodePoint(collation.name())) {
 				throw Refusals.unsupported("The collation " + collation.name() + " of the CITEXT " + this.name,

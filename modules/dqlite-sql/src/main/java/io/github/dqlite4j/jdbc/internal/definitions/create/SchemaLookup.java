@@ -36,6 +36,11 @@ public interface SchemaLookup {
 	boolean gives(StoredForm form) throws SQLException;
 
 	/**
+	 * Return whether a new column can ignore the case of all letters.
+	 */
+	boolean knowsAllCases() throws SQLException;
+
+	/**
 	 * Return whether new texts get the alphabetical order.
 	 */
 	boolean sortsAlphabetically() throws SQLException;
@@ -71,6 +76,11 @@ public interface SchemaLookup {
 			@Override
 			public boolean gives(StoredForm form) throws SQLException {
 				return session.allHaveForms() && (form != StoredForm.TIME || NewTimeColumns.areMarked(session));
+			}
+
+			@Override
+			public boolean knowsAllCases() throws SQLException {
+				return session.allHaveForms();
 			}
 
 			@Override
@@ -115,6 +125,12 @@ public interface SchemaLookup {
 
 		@Override
 		public boolean widensDecimals() {
+			this.asked = true;
+			return false;
+		}
+
+		@Override
+		public boolean knowsAllCases() {
 			this.asked = true;
 			return false;
 		}

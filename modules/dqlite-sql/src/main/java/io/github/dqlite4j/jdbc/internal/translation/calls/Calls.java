@@ -22,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
+import io.github.dqlite4j.jdbc.internal.translation.text.Citexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 
@@ -63,7 +64,7 @@ public record Calls(Context context, Scope scope) {
 			return bytes;
 		}
 		new SemanticDifferences(this.context).inCall(call, arguments);
-		arguments = new TextOrder(this.context).arguments(call, arguments);
+		arguments = new TextOrder(this.context).arguments(call, new Citexts(this.context).arguments(call, arguments));
 		DialectCalls calls = new DialectCalls(this.context, call, arguments, text, result);
 		Value foreign = calls.translate();
 		if (foreign != null && search != null && call.name().equals("STARTS_WITH")) {

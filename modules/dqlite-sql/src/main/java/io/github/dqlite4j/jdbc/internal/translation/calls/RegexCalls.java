@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.RegexProgram;
@@ -20,10 +22,10 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.text.Citexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.KnownText;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates a function with a regular expression. {@code regexp_match(s, '^(.)')}
@@ -88,6 +90,9 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 	}
 
 	private String plainReplace() throws SQLException {
+		if (ignoresCase()) {
+			throw Unsupported.of("On this engine, regexp_replace of a CITEXT", "Cast it to text");
+		}
 		if (flags(3, "g").isEmpty() && !literal(1).matches("\\^[^|]*+|[^|]*(?<!\\\\)\\$")) {
 			throw Unsupported.of("regexp_replace of the first match",
 					"Add the flag 'g', or use position with substring");
@@ -147,7 +152,15 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 			throw Unsupported.of(name() + " with the flags " + text(index),
 					"Write a literal with letters of '" + allowed + "'");
 		}
-		return flags;
+		return ignoresCase() ? flags + "i" : flags;
+	}
+
+	/**
+	 * PostgreSQL has no {@code substring} for a {@code citext}.
+	 */
+	private boolean ignoresCase() {
+		return !this.call.name().equals("PG_SUBSTRING")
+				&& new Citexts(this.context).ignoresCase(this.call.arguments().get(0), this.call.arguments().get(1));
 	}
 
 	private String literal(int index) throws SQLException {

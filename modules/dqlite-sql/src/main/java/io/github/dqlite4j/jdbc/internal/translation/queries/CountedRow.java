@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.StringJoiner;
 
+import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
@@ -52,6 +53,9 @@ public final class CountedRow {
 			return "iif((%1$s) = CAST(%1$s AS INTEGER), CAST(%1$s AS INTEGER), %1$s)".formatted(sql);
 		}
 		String collation = context.analysis().of(field).collation();
+		if (CitextColumn.COLLATION.equals(collation)) {
+			return context.backend().caseFunction(true) + "(" + sql + ")";
+		}
 		return "NOCASE".equalsIgnoreCase(collation) ? "lower(" + sql + ")"
 				: "RTRIM".equalsIgnoreCase(collation) ? "rtrim(" + sql + ")" : sql;
 	}

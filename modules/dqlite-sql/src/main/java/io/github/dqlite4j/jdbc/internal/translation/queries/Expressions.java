@@ -52,6 +52,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
 import io.github.dqlite4j.jdbc.internal.translation.text.CharValues;
+import io.github.dqlite4j.jdbc.internal.translation.text.Citexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
@@ -169,7 +170,8 @@ public final class Expressions {
 				|| expression instanceof Expression.Cast) && (value.is(Kind.TEXT) || value.is(Kind.UNKNOWN))
 				&& (origin.has(Addition.DECIMAL_COLLATION) || origin.has(Addition.JSONB_COLLATION)
 						|| origin.has(Addition.PADDED_COLLATION));
-		Value own = inherits ? value.withSql("(" + value.sql() + " COLLATE BINARY)") : value;
+		Value own = new Citexts(this.context).collated(expression,
+				inherits ? value.withSql("(" + value.sql() + " COLLATE BINARY)") : value);
 		this.operands.add(own);
 		return this.documents.apply(expression,
 				this.scope.orDeferred(expression, this.indexed.withKey(expression, CharValues.trimmed(own))));

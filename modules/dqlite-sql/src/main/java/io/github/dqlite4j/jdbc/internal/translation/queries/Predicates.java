@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -34,6 +35,7 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.CharValues;
+import io.github.dqlite4j.jdbc.internal.translation.text.Citexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.Patterns;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
@@ -201,7 +203,9 @@ public final class Predicates {
 			}
 			List<String> forms = Comparisons.forms(this.context,
 					(listed && width == 1) ? FormOperands.listed(this.context, values) : values, orders);
-			String collation = orders ? this.textOrder.collation(column, values, forms)
+			String ofCitext = new Citexts(this.context)
+				.ofComparison(column.stream().map(this.context.analysis()::of).toList(), values, orders);
+			String collation = !ofCitext.isEmpty() ? ofCitext : orders ? this.textOrder.collation(column, values, forms)
 					: this.textOrder.ofEquality(mark, column);
 			if (!collation.isEmpty()) {
 				// a condition for an index would be in the order of code points
@@ -253,11 +257,16 @@ public final class Predicates {
 		TranslatedQuery rows = TranslatedQuery.of(this.context, query, this.scope);
 		for (int i = 0; i < items.size(); i++) {
 			String form = pair(values.get(i), rows.relation().at(i)).get(0);
+			Facts selected = this.context.analysis().of(query).row().at(i);
 			// the engine would search an index on an expression by its own collation
-			boolean hides = given.get(i).indexed() != null
-					&& !CollationNames.hasExactEquality(this.context.analysis().of(query).row().at(i).collation());
-			text.put(items.get(i), this.textOrder.apply(this.textOrder.ofEquality(mark, List.of(items.get(i))),
-					hides ? "+(" + form + ")" : form));
+			boolean hides = given.get(i).indexed() != null && !CollationNames.hasExactEquality(selected.collation());
+			String ofCitext = new Citexts(this.context).ofComparison(
+					List.of(this.context.analysis().of(items.get(i)), selected),
+					List.of(given.get(i), rows.relation().at(i)), false);
+			text.put(items.get(i),
+					this.textOrder.apply(
+							ofCitext.isEmpty() ? this.textOrder.ofEquality(mark, List.of(items.get(i))) : ofCitext,
+							hides ? "+(" + form + ")" : form));
 			given.set(i, hides ? given.get(i).indexedAs(null) : given.get(i));
 		}
 		String sql = rows
@@ -301,12 +310,13 @@ public final class Predicates {
 		Value escape = (like.escape() != null) ? this.expressions.of(like.escape()) : null;
 		if (CharValues.needsBlanks(like, value, pattern)) {
 			String padded = like(like, Texts.asShown(value), pattern, escape);
-			String prefix = CharValues.withPrefix(this.context, like, value, pattern, escape);
+			String prefix = Patterns.ignoresCase(this.context, like) ? null
+					: CharValues.withPrefix(this.context, like, value, pattern, escape);
 			return (prefix != null) ? "(" + prefix + " AND " + padded + ")" : padded;
 		}
 		String test = like(like, value, pattern, escape);
 		IndexConditions searches = this.expressions.searches(like);
-		return (searches != null)
+		return (searches != null && !Patterns.ignoresCase(this.context, like))
 				? searches.and(value, PrefixRanges.ofPattern(this.context, like, value, pattern, escape), test) : test;
 	}
 

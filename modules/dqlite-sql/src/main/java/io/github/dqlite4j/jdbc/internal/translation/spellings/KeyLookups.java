@@ -5,9 +5,10 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SpellingUses;
@@ -15,8 +16,8 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
+import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the rows of a batch may share a statement, although each
@@ -114,7 +115,7 @@ public final class KeyLookups {
 		}
 		String text = value.toString().strip();
 		return Decimals.isNumeric(text) ? (Object) Math.abs(Double.parseDouble(text))
-				: TimeValue.withoutZeros(text).toLowerCase(Locale.ROOT);
+				: Cases.lower(TimeValue.withoutZeros(text));
 	}
 
 }

@@ -48,7 +48,7 @@ public final class Patterns {
 						(context.failsClosed() && pattern.text() != null)
 								? value.withSql(CaseFolding.among(context, value, List.of(pattern))) : value)
 				+ ")" + (like.negated() ? " NOT" : "");
-		if (like.operator().equals("ILIKE")) {
+		if (ignoresCase(context, like)) {
 			String fold = context.backend().caseFunction(true) + "(";
 			String character = (escape != null) ? fold + escape.sql() + ")" : Quoting.literal(BACKSLASH);
 			boolean none = escape != null && escape.known() != null && "".equals(escape.known().literal());
@@ -81,6 +81,14 @@ public final class Patterns {
 		}
 		return !context.backend().hasTextFunctions() ? null : start + " GLOB dqlite_glob(" + pattern.sql() + ", "
 				+ ((escape != null) ? escape.sql() : Quoting.literal(BACKSLASH)) + "))";
+	}
+
+	/**
+	 * Return whether a test is an ILIKE, or a LIKE of a {@code citext}.
+	 */
+	public static boolean ignoresCase(Context context, Expression.Like like) {
+		return like.operator().equals("ILIKE")
+				|| like.operator().equals("LIKE") && new Citexts(context).ignoresCase(like.value(), like.pattern());
 	}
 
 	/**

@@ -41,7 +41,6 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.Sources;
 import io.github.dqlite4j.jdbc.internal.translation.queries.TranslatedQuery;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.KeptSpellings;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.KeyLookups;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * Translates the rows of an INSERT, and adds the defaults that the engine would store in
@@ -418,9 +417,6 @@ public final class InsertRows {
 	 * they are, or if its columns can't be named.
 	 */
 	private void select(Query query) throws SQLException {
-		if (this.unique.applies()) {
-			Difference.CASE_OF_KEY.appliesTo(this.insert.target().name());
-		}
 		this.context.sequences().useMain(query, false);
 		TranslatedQuery rows = TranslatedQuery.of(this.context, query, this.scope);
 		Relation relation = rows.relation();

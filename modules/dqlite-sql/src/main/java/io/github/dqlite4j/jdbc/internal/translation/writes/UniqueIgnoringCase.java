@@ -24,8 +24,9 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extends a unique index on {@code lower} or {@code upper} of a column beyond ASCII. A
- * write first looks for a row that the index does not take for equal, although it is.
+ * Extends an older unique index on SQLite's {@code lower} or {@code upper} of a column
+ * beyond ASCII. A write first looks for a row that the index does not take for equal,
+ * although it is. A new index has {@code dqlite_lower}, and needs none of this.
  * <p>
  * In an INSERT, the value {@code 'Ä'} becomes
  * {@code CASE WHEN EXISTS (SELECT … dqlite_spellings(…) …) … END}, which finds a stored
