@@ -207,10 +207,10 @@ final class ClientConnection {
 	/**
 	 * This request has no response, not even a failure.
 	 */
-	private void takeClock(RequestBody request) throws ProtocolException {
+	private void takeClock(RequestBody request) {
 		Session opened = this.session;
 		if (opened != null) {
-			opened.functions().told(request.getLong(), request.hasMore() ? request.getBlob() : null);
+			opened.functions().told(request);
 		}
 	}
 

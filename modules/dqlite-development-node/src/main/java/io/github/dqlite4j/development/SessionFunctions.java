@@ -13,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.sqlite.SqlFunction;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.jdbc.type.TemporalText;
+import io.github.dqlite4j.protocol.ProtocolException;
 
 /**
  * The SQL functions whose answers come from the session: its clock, its time zone, and
@@ -30,6 +31,9 @@ final class SessionFunctions {
 
 	private static final Pattern WRITE_OF_OLD_ROWS = Pattern
 		.compile("(?is)(?>\\s++|/\\*.*?\\*/)*+(INSERT|UPDATE) /\\* recheck \\*/");
+
+	/** The year 10000, in microseconds. */
+	private static final long END_OF_TIMES = 253_402_300_800_000_000L;
 
 	private byte @Nullable [] zone;
 
@@ -61,13 +65,19 @@ final class SessionFunctions {
 	}
 
 	/**
-	 * Take what the client has told.
-	 * @param micros the time of its transaction, or 0
-	 * @param table its zone, or {@code null} if that is the same as before
+	 * Take the time of the client's transaction, and perhaps a new zone. What is
+	 * malformed counts as unknown.
 	 */
-	void told(long micros, byte @Nullable [] table) {
-		this.toldTime = (micros > 0) ? TemporalText.of(Instant.EPOCH.plus(micros, ChronoUnit.MICROS)) : null;
-		this.zone = (table != null) ? table : this.zone;
+	void told(RequestBody request) {
+		try {
+			long micros = request.getLong();
+			this.toldTime = (micros > 0 && micros < END_OF_TIMES)
+					? TemporalText.of(Instant.EPOCH.plus(micros, ChronoUnit.MICROS)) : null;
+			this.zone = request.hasMore() ? request.getBlob() : this.zone;
+		}
+		catch (ProtocolException ex) {
+			this.zone = null;
+		}
 	}
 
 	void statementBegins(SqliteStatement running) {

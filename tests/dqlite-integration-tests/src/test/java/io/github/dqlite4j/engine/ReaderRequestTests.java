@@ -76,8 +76,9 @@ class ReaderRequestTests {
 			}
 			List<Integer> types = allowed.stream().map(Request::type).toList();
 			for (int type = 0; type < 256; type++) {
-				// the driver can't decode the answer to the registration of a client
-				if (!types.contains(type) && type != 1) {
+				// the driver can't decode the answer to the registration of a client, and
+				// the clock has none
+				if (!types.contains(type) && type != 1 && type != Request.clock(0, null).type()) {
 					assertDenied(ask(reader, ofType(type)));
 				}
 			}

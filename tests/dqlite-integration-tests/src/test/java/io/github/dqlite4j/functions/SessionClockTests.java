@@ -28,6 +28,8 @@ class SessionClockTests {
 	private static final String NOON_IS_ONE = "CHECK (dqlite_is_recheck() OR"
 			+ " dqlite_shift('2026-01-01 12:00:00Z', dqlite_session_zone(), 'local') LIKE '% 13:%')";
 
+	private static final int CLOCK = 114;
+
 	@RegisterExtension
 	static final InProcessNode node = new InProcessNode();
 
@@ -59,6 +61,20 @@ class SessionClockTests {
 			assertThat(client.exec("INSERT INTO berlin VALUES (1)")).contains("[55000]", "time zone");
 			assertThat(client.exec("INSERT /* recheck */ INTO berlin VALUES (1)")).doesNotContain("failure");
 			assertThat(client.values("PRAGMA integrity_check")).containsExactly("ok");
+		}
+	}
+
+	@Test
+	void malformedClockCountsAsUnknown() throws Exception {
+		try (RawClient client = new RawClient(node.address()).open(node.database())) {
+			for (long wrong : List.of(-1L, Long.MAX_VALUE, Long.MIN_VALUE)) {
+				client.send(CLOCK, RawClient.words(1_000_001, 8, 7));
+				assertThat(client.values("SELECT dqlite_transaction_time(), length(dqlite_session_zone())"))
+					.containsExactly("1970-01-01 00:00:01.000001000Z", 8L);
+				client.send(CLOCK, RawClient.words(wrong, wrong, 7));
+				assertThat(client.values("SELECT dqlite_transaction_time() = dqlite_now()")).containsExactly(1L);
+				assertThat(client.query("SELECT dqlite_session_zone()")).contains("[55000]");
+			}
 		}
 	}
 

@@ -84,8 +84,7 @@ final class FunctionBridge {
 	}
 
 	/**
-	 * Linking takes about a tenth of a second, so only the first call of a function pays
-	 * for it.
+	 * Linking is slow, so it waits for the first call of a function.
 	 */
 	private void attach(Pointer entryOfThread) {
 		this.linking.lock();
