@@ -34,6 +34,18 @@ class TransactionRoundTripTests extends AbstractRoundTripTests {
 	}
 
 	@Test
+	void tellingTheNodeTheTimeCostsNone() throws Exception {
+		this.connection.setReadOnly(true);
+		this.connection.setAutoCommit(false);
+		// the question for the time, and two queries
+		assertThat(this.proxy.roundTrips(() -> {
+			count(this.connection, "select now()");
+			this.connection.commit();
+			count(this.connection, "select 1");
+		})).isEqualTo(3);
+	}
+
+	@Test
 	void rolledBackReadOnlyTransaction() throws Exception {
 		this.connection.setReadOnly(true);
 		this.connection.setAutoCommit(false);

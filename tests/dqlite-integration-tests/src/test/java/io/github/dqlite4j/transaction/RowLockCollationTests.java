@@ -1,11 +1,13 @@
 package io.github.dqlite4j.transaction;
 
-import io.github.dqlite4j.jdbc.sql.SqlParser;
-import io.github.dqlite4j.testing.InProcessNode;
-import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.testing.InProcessNode;
+import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,6 +41,21 @@ class RowLockCollationTests {
 			assertThat(second.answer()).contains("23505");
 		}
 		assertThat(Sql.rows(node.url(), "pragma integrity_check")).containsExactly("ok");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "n text); create unique index one on t (lower(n)",
+			"n text); create unique index one on t (lower(trim(n))", "n citext unique",
+			"n text, folded text generated always as (lower(n)) stored unique" })
+	void twinInAnotherCaseWaitsAndFails(String definition) throws Exception {
+		Sql.execute(node.url(), "create table t (id int primary key, " + definition + ")");
+		try (SteppedClient first = new SteppedClient(node, "busyTimeout=5m");
+				SteppedClient second = new SteppedClient(node, "busyTimeout=5m")) {
+			first.runs("insert into t (id, n) values (1, 'émile')");
+			second.runs("insert into t (id, n) values (2, 'emile')").waitsIn("insert into t (id, n) select 3, 'Émile'");
+			first.runs("commit");
+			assertThat(second.answer()).contains("23505");
+		}
 	}
 
 	private static String insert(int id, String value) {
