@@ -46,6 +46,8 @@ final class KeyConditions {
 
 	private final Context context;
 
+	private final boolean inOr;
+
 	/**
 	 * The last bound of each key and direction, for keys that also have entries outside
 	 * any range.
@@ -54,8 +56,9 @@ final class KeyConditions {
 
 	private boolean joined;
 
-	KeyConditions(Context context) {
+	KeyConditions(Context context, boolean inOr) {
 		this.context = context;
+		this.inOr = inOr;
 	}
 
 	/**
@@ -159,24 +162,31 @@ final class KeyConditions {
 	 */
 	private @Nullable String collated(Value rows, IndexKey key, String operator, Value value) throws SQLException {
 		if (!rows.is(Form.DIGITS)) {
-			return besideColumn(rows, key, operator, value);
+			return itself(rows, key, operator, value);
 		}
 		String text = KeySets.digits(this.context, value);
 		return (text != null) ? key.sql() + " " + operator + " (" + text + ") || ''" : null;
 	}
 
 	/**
-	 * The engine would convert an expression to the type of a column or cast beside it,
-	 * and so uses no index on it. The plus sign takes that type away.
+	 * Return the condition for an index that has the value itself. The engine would
+	 * convert that to the type of a column or cast beside it, and so use no index. The
+	 * plus sign takes that type away.
+	 * <p>
+	 * The development node also needs the collation of the index for {@code =}. That
+	 * can't be named in an OR, for which the engine then uses no index at all.
 	 */
-	private @Nullable String besideColumn(Value rows, IndexKey key, String operator, Value value) {
+	private @Nullable String itself(Value rows, IndexKey key, String operator, Value value) {
 		Expression node = value.origin().node();
-		boolean alike = value.is(rows.kind()) && (rows.is(Kind.INTEGER) || rows.is(Kind.UUID)
-				|| rows.is(Kind.TEXT) && operator.equals("=") && !value.is(Form.JSON_PART));
-		return (alike && node != null && (value.column() != null || node.bare().castType() != null)
-				&& value.known() == null && !rows.origin().has(Trait.COLLATE) && !value.origin().has(Trait.COLLATE)
-				&& this.context.analysis().of(node).collation() == null)
-						? key.sql() + " " + operator + " +(" + value.sql() + ")" : null;
+		boolean alike = value.is(rows.kind())
+				&& (rows.is(Kind.INTEGER) || rows.is(Kind.UUID) || rows.is(Kind.TEXT) && operator.equals("="));
+		if (!alike || node == null || rows.origin().has(Trait.COLLATE) || value.origin().has(Trait.COLLATE)
+				|| this.context.analysis().of(node).collation() != null) {
+			return null;
+		}
+		boolean needed = (key.fit() == Fit.COLLATED) ? !this.inOr
+				: value.known() == null && (value.column() != null || node.bare().castType() != null);
+		return needed ? key.sql() + " " + operator + " +(" + value.sql() + ")" : null;
 	}
 
 	private @Nullable String digits(Value rows, IndexKey key, String operator, Value value) throws SQLException {
@@ -247,7 +257,7 @@ final class KeyConditions {
 
 	private @Nullable String same(Value rows, IndexKey key, String operator, Value given) throws SQLException {
 		if (key.isValue(rows)) {
-			return besideColumn(rows, key, operator, given);
+			return itself(rows, key, operator, given);
 		}
 		if (!rows.isNumber() && !rows.is(Kind.UUID) && !rows.is(Kind.BOOLEAN)) {
 			return null;
