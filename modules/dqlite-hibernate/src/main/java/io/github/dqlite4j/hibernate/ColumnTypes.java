@@ -11,7 +11,7 @@ import org.hibernate.type.SqlTypes;
  * {@code INT} means integer, {@code CHAR} and {@code TEXT} text, {@code REAL} and
  * {@code DOUB} double, {@code BLOB} no conversion, and anything else numeric. Dates and
  * times never look like numbers and keep their usual names. Other text types need a name
- * that contains {@code TEXT}, such as {@code json_text}.
+ * that contains {@code TEXT}, such as {@code uuid_text}.
  */
 final class ColumnTypes {
 
@@ -37,7 +37,7 @@ final class ColumnTypes {
 
 	static final String UUID = "uuid_text";
 
-	static final String JSON = "json_text";
+	static final String JSON = "jsonb";
 
 	private ColumnTypes() {
 	}

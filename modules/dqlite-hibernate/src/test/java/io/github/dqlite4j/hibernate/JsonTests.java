@@ -10,7 +10,10 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.annotations.OptimisticLockType;
+import org.hibernate.annotations.OptimisticLocking;
 import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -41,6 +44,28 @@ class JsonTests {
 			.containsExactly("1texty3");
 		factory.inSession(
 				(session) -> assertThat(session.find(Setting.class, 1L)).usingRecursiveComparison().isEqualTo(written));
+	}
+
+	@Test
+	void documentInItsStoredFormIsNeitherDirtyNorStale(TestDatabase database) {
+		SessionFactory factory = database.create(Profile.class);
+		Profile written = new Profile();
+		written.raw = "{\"bb\":1.0E7,\"a\":1.50}";
+		written.entries = Map.of("name", "Müller", "id", "1");
+		factory.inTransaction((session) -> {
+			session.persist(written);
+			session.flush();
+			// the lock compares the texts that were bound, and not those that are stored
+			written.visits++;
+		});
+		factory.inTransaction((session) -> {
+			Profile read = session.find(Profile.class, 0L);
+			assertThat(read.raw).isEqualTo("{\"a\": 1.50, \"bb\": 10000000}");
+			assertThat(session.isDirty()).isFalse();
+			read.visits++;
+		});
+		assertThat(database.query("select visits from Profile where entries::text like '%\"name\": \"Müller\"%'"))
+			.containsExactly("2");
 	}
 
 	@Test
@@ -161,6 +186,24 @@ class JsonTests {
 			this.id = id;
 			this.point = point;
 		}
+
+	}
+
+	@Entity(name = "Profile")
+	@DynamicUpdate
+	@OptimisticLocking(type = OptimisticLockType.ALL)
+	static class Profile {
+
+		@Id
+		long id;
+
+		int visits;
+
+		@JdbcTypeCode(SqlTypes.JSON)
+		@Nullable Map<String, String> entries;
+
+		@JdbcTypeCode(SqlTypes.JSON)
+		@Nullable String raw;
 
 	}
 

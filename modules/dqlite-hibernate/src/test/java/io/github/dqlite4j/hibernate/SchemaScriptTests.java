@@ -39,7 +39,7 @@ class SchemaScriptTests {
 				+ "huge decimal_text(38,0), instant timestamp with time zone, large bigint not null, "
 				+ "medium smallint not null, normal integer not null, "
 				+ "offsetDateTime timestamp with time zone, offsetTime time, "
-				+ "precise double precision not null, price decimal(10,2), small tinyint not null, tags json_text, "
+				+ "precise double precision not null, price decimal(10,2), small tinyint not null, tags jsonb, "
 				+ "time time, unlimited decimal_text(38,2), primary key (id))");
 	}
 
