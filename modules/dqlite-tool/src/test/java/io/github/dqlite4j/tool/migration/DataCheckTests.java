@@ -113,6 +113,16 @@ class DataCheckTests {
 	}
 
 	@Test
+	void findsAndRepairsDocumentsWithoutTheFormOfTheirColumn() throws SQLException {
+		Sql.execute(this.url, "create table t (id int primary key, doc jsonb, old /* no stored form */ jsonb)");
+		write("""
+				insert into t values (1, '{"b":1,"a":2}', '[1,2]'), (2, '[1, 2]', null), (3, '"\\u0000"', null)""");
+		assertThat(summary()).containsExactlyInAnyOrder("doc spelling 1", "doc 22P05 1");
+		Tool.run("sql", "--url", this.url, "-c", String.join("\n", repairs())).ok();
+		assertThat(stored("select doc || old from t where id = 1")).containsExactly("{\"a\": 2, \"b\": 1}[1,2]");
+	}
+
+	@Test
 	void repairsOtherSpellings() throws SQLException {
 		write(ITEM + MISSPELT);
 		assertThat(summary()).containsExactly("price spelling 2", "total spelling 1", "active spelling 2",

@@ -10,6 +10,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Floats;
+import io.github.dqlite4j.jdbc.internal.values.JsonbText;
 import io.github.dqlite4j.jdbc.internal.values.NetworkAddress;
 
 /**
@@ -125,11 +126,19 @@ public enum StoredForm {
 	}
 
 	/**
-	 * Return a value in a {@linkplain #isSimple simple} form.
+	 * Return whether {@link #apply} and {@link #call} give it to a value.
+	 */
+	public boolean hasFunction() {
+		return isSimple() || this == JSONB;
+	}
+
+	/**
+	 * Return a value in a form that {@linkplain #hasFunction has a function}.
 	 * @param name what an error calls the value, or {@code null} to keep an invalid one
 	 */
 	public Object apply(Object value, @Nullable String name) throws SQLException {
 		return switch (this) {
+			case JSONB -> JsonbText.of(value, name);
 			case REAL -> Floats.real(value, name);
 			case CHAR -> (value instanceof String text) ? withoutBlanks(text) : value;
 			case INET -> NetworkAddress.inet(value, name);

@@ -15,7 +15,6 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
-import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
 import io.github.dqlite4j.jdbc.internal.values.JsonbText;
 
 /**
@@ -184,14 +183,7 @@ public record StoredValues(SqlType type, String name, boolean checks) implements
 						SqlState.INVALID_PARAMETER_VALUE);
 			}
 		}
-		String repeated = (this.checks && plain instanceof String text) ? JsonSyntax.repeatedKey(text) : null;
-		if (repeated != null) {
-			throw SqlErrors.data(
-					"A key occurs twice in an object of " + this.name
-							+ ". SQLite would read its first value, and PostgreSQL its last: remove one",
-					SqlState.DUPLICATE_JSON_OBJECT_KEY_VALUE);
-		}
-		return this.checks ? convert(plain, "json", -1) : plain;
+		return this.checks ? convert(JsonbText.withUniqueKeys(plain, this.name), "json", -1) : plain;
 	}
 
 	/**

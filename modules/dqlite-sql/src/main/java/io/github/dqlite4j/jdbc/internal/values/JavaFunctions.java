@@ -22,6 +22,9 @@ public final class JavaFunctions {
 		List<JavaFunction> table = new ArrayList<>();
 		table.add(new JavaFunction("dqlite_order_key", 1, (x) -> UnicodeCollation.key(x.text(0))));
 		table.add(new JavaFunction("dqlite_jsonb", 2, 1, (x) -> JsonbText.of(x.value(0), x.textOrNull(1))));
+		table.add(new JavaFunction("dqlite_json_unique", 2, 1,
+				(x) -> JsonbText.withUniqueKeys(x.value(0), x.textOrNull(1))));
+		table.add(new JavaFunction("dqlite_json_text", 1, (x) -> JsonSyntax.asText(x.text(0))));
 		table.add(new JavaFunction("dqlite_real", 2, 1, (x) -> Floats.real(x.value(0), x.textOrNull(1))));
 		table.add(new JavaFunction("dqlite_real_decimal", 1, (x) -> Floats.decimal(x.value(0))));
 		table.add(new JavaFunction("dqlite_real_text", 1, (x) -> Floats.textIfNumber(x.value(0), true)));

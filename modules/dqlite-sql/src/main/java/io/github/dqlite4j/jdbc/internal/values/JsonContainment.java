@@ -112,24 +112,11 @@ public final class JsonContainment {
 	}
 
 	private String string() {
-		StringBuilder string = new StringBuilder("\"");
-		for (char next = next(); next != '"'; next = next()) {
-			string.append((next == '\\') ? escaped() : next);
+		int start = this.position;
+		while (this.text.charAt(this.position) != '"') {
+			this.position += (this.text.charAt(this.position) == '\\') ? 2 : 1;
 		}
-		return string.toString();
-	}
-
-	private char escaped() {
-		char letter = next();
-		if (letter != 'u') {
-			return "\"\\/\b\f\n\r\t".charAt("\"\\/bfnrt".indexOf(letter));
-		}
-		this.position += 4;
-		return (char) Integer.parseInt(this.text, this.position - 4, this.position, 16);
-	}
-
-	private char next() {
-		return this.text.charAt(this.position++);
+		return '"' + JsonSyntax.unescaped(this.text, start, this.position++);
 	}
 
 	/**

@@ -15,7 +15,14 @@ public final class JsonSyntax {
 	/**
 	 * The depth that the JSON functions of SQLite support.
 	 */
-	private static final int DEEPEST = 1000;
+	static final int DEEPEST = 1000;
+
+	/**
+	 * The letters behind a backslash, and the characters that they stand for.
+	 */
+	static final String ESCAPES = "\"\\/bfnrt";
+
+	static final String ESCAPED = "\"\\/\b\f\n\r\t";
 
 	private static final String DIGITS = "0123456789";
 
@@ -50,9 +57,43 @@ public final class JsonSyntax {
 	 * Return a key that an object has twice in one spelling, with its quotes, or
 	 * {@code null}.
 	 */
-	public static @Nullable String repeatedKey(String text) {
+	static @Nullable String repeatedKey(String text) {
 		JsonSyntax syntax = new JsonSyntax(text);
 		return syntax.document() ? syntax.repeated : null;
+	}
+
+	/**
+	 * Return JSON as {@code ->>} gives it: a string without its quotes and escapes, and
+	 * {@code null} for that word. This is {@code dqlite_json_text} in SQL.
+	 */
+	static @Nullable String asText(String json) {
+		if (json.length() < 2 || json.charAt(0) != '"') {
+			return json.equals("null") ? null : json;
+		}
+		return (json.indexOf('\\') < 0) ? json.substring(1, json.length() - 1)
+				: isValid(json) ? unescaped(json, 1, json.lastIndexOf('"')) : json;
+	}
+
+	/**
+	 * Return the characters between the quotes of a valid string.
+	 */
+	static String unescaped(String json, int start, int end) {
+		StringBuilder string = new StringBuilder(end - start);
+		int next = start;
+		while (next < end) {
+			if (json.charAt(next) != '\\') {
+				string.append(json.charAt(next++));
+			}
+			else if (json.charAt(next + 1) == 'u') {
+				string.append((char) Integer.parseInt(json, next + 2, next + 6, 16));
+				next += 6;
+			}
+			else {
+				string.append(ESCAPED.charAt(ESCAPES.indexOf(json.charAt(next + 1))));
+				next += 2;
+			}
+		}
+		return string.toString();
 	}
 
 	private boolean document() {
@@ -122,7 +163,7 @@ public final class JsonSyntax {
 			if (next == '"') {
 				return true;
 			}
-			if (next < ' ' || next == '\\' && !take("\"\\/bfnrt") && !(take("u") && hex() && hex() && hex() && hex())) {
+			if (next < ' ' || next == '\\' && !take(ESCAPES) && !(take("u") && hex() && hex() && hex() && hex())) {
 				return false;
 			}
 		}

@@ -7,8 +7,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 
 /**
  * Gives a document the text that PostgreSQL prints for a {@code jsonb}:
@@ -24,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonbText {
 
-	/** The depth that the JSON functions of SQLite support. */
-	private static final int DEEPEST = 1000;
-
 	private static final int LARGEST_EXPONENT = 1000;
 
 	/** Without it, a megabyte of {@code 1e1000} would become 140 megabytes. */
@@ -36,10 +35,6 @@ public final class JsonbText {
 	private static final int MOST_WHOLE_DIGITS = 131_072;
 
 	private static final int LARGEST_SCALE = 16_383;
-
-	private static final String ESCAPES = "\"\\bfnrt/";
-
-	private static final String ESCAPED = "\"\\\b\f\n\r\t/";
 
 	private static final int ESCAPE_LENGTH = 6;
 
@@ -53,7 +48,7 @@ public final class JsonbText {
 			"has the escape \\u0000, which a jsonb can't hold: remove it, or use the type json");
 
 	private static final Refusal TOO_DEEP = new Refusal(SqlState.STATEMENT_TOO_COMPLEX,
-			"has more than " + DEEPEST + " levels of objects and arrays: flatten it, or store it as text");
+			"has more than " + JsonSyntax.DEEPEST + " levels of objects and arrays: flatten it, or store it as text");
 
 	private static final Refusal TOO_LONG = new Refusal(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
 			"has numbers that are too long for a jsonb, which writes out exponents up to " + LARGEST_EXPONENT
@@ -69,6 +64,8 @@ public final class JsonbText {
 	private int length;
 
 	private int addedDigits;
+
+	private boolean repeatsKey;
 
 	/** The members so far of all open objects, the innermost last. */
 	private final List<Member> members = new ArrayList<>();
@@ -110,6 +107,28 @@ public final class JsonbText {
 		return (new JsonbText(text).orRefusal(text) instanceof String printed) ? printed : text;
 	}
 
+	/**
+	 * Return a {@code json} in which SQLite finds what PostgreSQL does. Of a repeated
+	 * key, that is the last value and not the first. This is {@code dqlite_json_unique}
+	 * in SQL.
+	 * @param name what to name in the error if a key is repeated, or {@code null} to give
+	 * such a document the text of a {@code jsonb}
+	 * @return any other value as it is
+	 */
+	public static Object withUniqueKeys(Object value, @Nullable String name) throws SQLException {
+		if (!(value instanceof String text)) {
+			return value;
+		}
+		JsonbText reader = new JsonbText(text);
+		boolean isJsonb = reader.document();
+		if (name != null && (isJsonb ? reader.repeatsKey : JsonSyntax.repeatedKey(text) != null)) {
+			throw SqlErrors.data("A key occurs twice in an object of " + name
+					+ ". SQLite would read its first value, and PostgreSQL its last: remove one, or use the type jsonb",
+					SqlState.DUPLICATE_JSON_OBJECT_KEY_VALUE);
+		}
+		return (isJsonb && reader.repeatsKey) ? new String(reader.out, 0, reader.length) : text;
+	}
+
 	private Object orRefusal(String text) {
 		if (!document()) {
 			return this.refusal;
@@ -128,7 +147,7 @@ public final class JsonbText {
 			char first = peek();
 			if (first == '{' || first == '[') {
 				Open open = new Open(this.innermost, first, this.members.size());
-				if (open.depth > DEEPEST) {
+				if (open.depth > JsonSyntax.DEEPEST) {
 					return refuse(TOO_DEEP);
 				}
 				this.innermost = open;
@@ -220,7 +239,7 @@ public final class JsonbText {
 	private char unescaped(int index) {
 		return switch (width(index)) {
 			case 1 -> this.out[index];
-			case 2 -> ESCAPED.charAt(ESCAPES.indexOf(this.out[index + 1]));
+			case 2 -> JsonSyntax.ESCAPED.charAt(JsonSyntax.ESCAPES.indexOf(this.out[index + 1]));
 			default -> (char) hex(this.out, index + 2);
 		};
 	}
@@ -250,6 +269,7 @@ public final class JsonbText {
 			}
 		}
 		System.arraycopy(sorted, 0, this.out, start, end);
+		this.repeatsKey |= start + end < this.length;
 		this.length = start + end;
 	}
 
@@ -313,10 +333,10 @@ public final class JsonbText {
 	}
 
 	private boolean escape() {
-		int simple = ESCAPES.indexOf(this.in[this.position + 1]);
+		int simple = JsonSyntax.ESCAPES.indexOf(this.in[this.position + 1]);
 		if (simple >= 0) {
 			this.position += 2;
-			writeInString(ESCAPED.charAt(simple));
+			writeInString(JsonSyntax.ESCAPED.charAt(simple));
 			return true;
 		}
 		int code = codeUnit();
@@ -356,10 +376,10 @@ public final class JsonbText {
 	}
 
 	private void writeInString(char character) {
-		int simple = (character != '/') ? ESCAPED.indexOf(character) : -1;
+		int simple = (character != '/') ? JsonSyntax.ESCAPED.indexOf(character) : -1;
 		if (simple >= 0) {
 			write('\\');
-			write(ESCAPES.charAt(simple));
+			write(JsonSyntax.ESCAPES.charAt(simple));
 		}
 		else if (character < ' ') {
 			write("\\u" + HexFormat.of().toHexDigits(character));

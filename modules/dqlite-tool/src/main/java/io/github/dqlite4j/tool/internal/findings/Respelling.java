@@ -29,7 +29,7 @@ public sealed interface Respelling {
 	 * Return the rule for a column, or {@code null} if its type has only one spelling.
 	 */
 	static @Nullable Respelling of(Table.Column column, SpellingUses uses) {
-		if (column.type().form().isSimple()) {
+		if (column.type().form().hasFunction()) {
 			return new OfForm(column.type().form());
 		}
 		int scale = column.type().scale();
@@ -203,7 +203,7 @@ public sealed interface Respelling {
 	 * Values that verbatim SQL or an earlier driver has written to a column that has its
 	 * form.
 	 *
-	 * @param form that of a real, a char(n) or an address
+	 * @param form that of a real, a char(n), an address or a jsonb
 	 */
 	record OfForm(StoredForm form) implements Respelling {
 

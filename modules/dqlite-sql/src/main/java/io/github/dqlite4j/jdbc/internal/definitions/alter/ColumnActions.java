@@ -125,7 +125,7 @@ final class ColumnActions {
 		}
 		// only a literal is stored in the form of its column
 		return !hasValue(column) || column.isConstantByDefault() && !column.has(Kind.FOREIGN_KEY)
-				&& (!column.form().isSimple() || LITERAL.matcher(String.valueOf(column.defaultValue())).matches());
+				&& (!column.form().hasFunction() || LITERAL.matcher(String.valueOf(column.defaultValue())).matches());
 	}
 
 	private static void checkKeys(TableAlteration alteration, ColumnDraft column, boolean hasValues)

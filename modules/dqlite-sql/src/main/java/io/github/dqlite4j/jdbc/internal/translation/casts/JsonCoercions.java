@@ -50,6 +50,11 @@ final class JsonCoercions {
 		Value operand = (hasForm && type.isJsonb()) ? given.inner() : null;
 		String sql = (operand != null) ? "(" + Coercions.stored(context, operand, AS_WRITTEN, Coercions.CAST) + ")"
 				: (type.isJsonb() ? given : JsonbTexts.printed(context, given)).sql();
+		// a column is read without a look at its keys
+		boolean isUnique = given.is(Kind.JSON) && (given.type().isJsonb() || given.column() != null);
+		if (!isUnique && !type.isJsonb() && !type.copied() && !name.equals(Coercions.CAST)) {
+			sql = JsonbTexts.withUniqueKeys(context, sql, name);
+		}
 		return Coercions.checked(context, sql, "json", (type.keepsText() || type.copied()) ? -1 : numberCheck(given),
 				type.copied() ? null : name);
 	}

@@ -33,8 +33,9 @@ public final class JsonParts {
 	/**
 	 * Translate {@code ->}.
 	 */
-	public static Value part(Context context, Expression.Binary step, Value document, Value given) throws SQLException {
-		Value key = escaped(context, given);
+	public static Value part(Context context, Expression.Binary step, Value left, Value right) throws SQLException {
+		Value document = readable(context, left);
+		Value key = escaped(context, right);
 		String plain = plain(step, document, key);
 		if (!context.isQueryOrWrite() || isPath(key)) {
 			return Value.of(plain, Kind.UNKNOWN);
@@ -47,8 +48,9 @@ public final class JsonParts {
 	 * Translate {@code ->>}. The result has SQLite's own operator as its other form,
 	 * which an older index holds.
 	 */
-	public static Value text(Context context, Expression.Binary step, Value document, Value given) throws SQLException {
-		Value key = escaped(context, given);
+	public static Value text(Context context, Expression.Binary step, Value left, Value right) throws SQLException {
+		Value document = readable(context, left);
+		Value key = escaped(context, right);
 		String plain = plain(step, document, key);
 		if (isPath(key)) {
 			return Value.of(plain, Kind.UNKNOWN);
@@ -58,8 +60,11 @@ public final class JsonParts {
 		String string = findsScalar ? part + " ->> '$'" : plain;
 		// the concatenation drops SQLite's mark of JSON, so another document quotes it
 		String number = context.isQueryOrWrite() ? part + " || ''" : part;
-		String text = hasText(context, document) ? unquoted(context, document, key, part, string)
-				: "CASE WHEN typeof(" + string + ") IN ('integer', 'real') THEN " + number + " ELSE " + string + " END";
+		Table.Column column = source(context, document);
+		String text = (column == null && document.is(Kind.JSON) && context.target().hasForms()) ? asText(document, part)
+				: (column != null && hasText(context, document))
+						? ofColumn(context, column, document, key, part, string) : "CASE WHEN typeof(" + string
+								+ ") IN ('integer', 'real') THEN " + number + " ELSE " + string + " END";
 		return context.hasPostgresRules()
 				? Value.of(text, SqlType.of(Kind.TEXT), Form.JSON_PART).around(Value.of(plain, Kind.UNKNOWN))
 				: Value.of(plain, SqlType.UNKNOWN, Form.JSON_PART).around(Value.of(text, Kind.TEXT));
@@ -72,7 +77,7 @@ public final class JsonParts {
 	 */
 	public static Value atPath(Context context, List<Value> arguments, String function) throws SQLException {
 		Value given = arguments.getFirst();
-		Value document = given.is(Kind.JSON) ? given
+		Value document = given.is(Kind.JSON) ? readable(context, given)
 				: Value.of(given.sql(), JsonOperators.typeOfCall(function), Form.STORED).from(given.origin());
 		String sql = "(" + document.sql() + ")";
 		for (Value step : arguments.subList(1, arguments.size())) {
@@ -85,9 +90,10 @@ public final class JsonParts {
 		if (!function.endsWith("text")) {
 			return Value.of(sql, typeOfPart(document), Form.STORED);
 		}
-		return Value.of(("CASE json_type(%1$s) WHEN 'text' THEN %1$s ->> '$' WHEN 'null' THEN NULL ELSE "
-				+ (hasText(context, document) ? JsonbTexts.of("%1$s", null) : "%1$s || ''") + " END")
-			.formatted(sql), Kind.TEXT);
+		return Value.of(context.target().hasForms() ? asText(document, sql)
+				: "CASE json_type(%1$s) WHEN 'text' THEN %1$s ->> '$' WHEN 'null' THEN NULL ELSE %1$s || '' END"
+					.formatted(sql),
+				Kind.TEXT);
 	}
 
 	/**
@@ -106,19 +112,31 @@ public final class JsonParts {
 	}
 
 	/**
-	 * Return a part of a {@code jsonb} as a text. A call into Java takes longer than the
-	 * rest of a row, so the part of a column only gets one if it needs it. That repeats
-	 * the document, which is too much for one that is calculated.
+	 * Return a {@code json} in which SQLite finds the last value of a repeated key. No
+	 * column, literal or parameter has one, but the cast of a text may.
+	 */
+	private static Value readable(Context context, Value document) {
+		Expression node = document.origin().node();
+		boolean isPart = node != null && node.bare() instanceof Expression.Binary;
+		return (!document.is(Kind.JSON) || document.type().isJsonb() || document.column() != null || isPart) ? document
+				: document.withSql(JsonbTexts.withUniqueKeys(context, document.sql(), null));
+	}
+
+	/**
+	 * Return a part as a text, and calculate it only once.
+	 */
+	private static String asText(Value document, String part) {
+		return "dqlite_json_text(" + (document.type().isJsonb() ? JsonbTexts.of(part, null) : part) + ")";
+	}
+
+	/**
+	 * Return a part of a {@code jsonb} column as a text. A scan does this for each row,
+	 * so only what needs it gets a call into Java.
 	 * @param part its JSON
 	 * @param string its text, if it is a string
 	 */
-	private static String unquoted(Context context, Value document, Value key, String part, String string)
-			throws SQLException {
-		Table.Column column = source(context, document);
-		if (column == null) {
-			return "CASE WHEN %s < '#' THEN %s ELSE %s END".formatted(part, string,
-					JsonbTexts.of("nullif(" + part + ", 'null')", null));
-		}
+	private static String ofColumn(Context context, Table.Column column, Value document, Value key, String part,
+			String string) throws SQLException {
 		String type = (key.known() != null && key.is(Kind.TEXT))
 				? container(document) + ", " + context.derive(key, JsonParts::asPath) : part;
 		// the operator -> drops the blanks, but leaves the digits as they are

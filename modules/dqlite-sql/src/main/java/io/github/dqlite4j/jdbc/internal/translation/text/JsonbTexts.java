@@ -68,12 +68,23 @@ public final class JsonbTexts {
 	}
 
 	/**
+	 * Return a {@code json} that has no key twice, if the node can see to that.
+	 * @param name what an error calls one that has, or {@code null} to keep the last
+	 * value
+	 */
+	public static String withUniqueKeys(Context context, String document, @Nullable String name) {
+		return context.target().hasForms()
+				? "dqlite_json_unique(" + document + ", " + ((name != null) ? Quoting.literal(name) : "NULL") + ")"
+				: document;
+	}
+
+	/**
 	 * Return the call that gives a document its text.
 	 * @param name what an error calls a value that is no {@code jsonb}, or {@code null}
 	 * to keep one, as an older column may have it
 	 */
 	public static String of(String document, @Nullable String name) {
-		return "dqlite_jsonb(" + document + ", " + ((name != null) ? Quoting.literal(name) : "NULL") + ")";
+		return StoredForm.JSONB.call(document, name);
 	}
 
 }

@@ -221,7 +221,7 @@ public final class InsertRows {
 		boolean foreign = DialectCalls.occurIn(DialectRewriter.expression(written));
 		generates(column, foreign && value.known() == null);
 		boolean clock = value.kind().isTemporal() && !value.is(Form.SPELLED) && column.type().kind().isTemporal();
-		if (value.known() != null || clock || foreign || column.type().isWide() || column.type().form().isSimple()
+		if (value.known() != null || clock || foreign || column.type().isWide() || column.type().form().hasFunction()
 				|| isConstant(value)) {
 			String sql = this.assignments.sql(column, value);
 			if (!sql.equals(written) || this.assignments.spellings().concerns(column, value)) {
