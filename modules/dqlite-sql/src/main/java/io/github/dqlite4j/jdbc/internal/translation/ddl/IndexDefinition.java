@@ -5,9 +5,17 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
@@ -20,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.Term;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target.Part;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
@@ -34,6 +43,8 @@ import io.github.dqlite4j.jdbc.internal.translation.queries.IndexEntries;
 import io.github.dqlite4j.jdbc.internal.translation.queries.IndexedExpressions;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * Translates the terms and the condition of one CREATE INDEX like the expressions of a
@@ -52,6 +63,8 @@ public final class IndexDefinition {
 	 * not store this part.
 	 */
 	public static final String PLAIN = "CREATE /* plain */ ";
+
+	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.sql");
 
 	private final StoredSql stored;
 
@@ -101,11 +114,11 @@ public final class IndexDefinition {
 			Term term = this.index.list().get(i);
 			Table.Column column = term.isWholeColumn() ? this.table.column(term.name()) : null;
 			put(text, term.expression(), (column != null) ? column(text, column, term)
-					: translated(parts.get(i), WrittenIndex.withEqualNulls(parts, i), false));
+					: translated(term.expression(), parts.get(i), WrittenIndex.withEqualNulls(parts, i)));
 		}
 		Expression where = this.index.where();
 		if (where != null) {
-			put(text, where, translated(parts.getLast(), null, true));
+			put(text, where, translated(where, parts.getLast(), null));
 		}
 		if (!this.index.unique()) {
 			this.stored.forgetDoubt();
@@ -114,8 +127,7 @@ public final class IndexDefinition {
 	}
 
 	/**
-	 * Put the translation of a part in its place. One that could go stale is never
-	 * calculated, and only stays to follow the names of its columns.
+	 * Put the translation of a part in its place, unless it could go stale.
 	 */
 	private void put(Splice text, Expression part, String sql) throws SQLException {
 		String unstable = UnstableAnswers.in(sql, this.table);
@@ -125,7 +137,7 @@ public final class IndexDefinition {
 		}
 		String original = part.place().text();
 		if (unstable != null) {
-			text.put(part, StoredExpression.of(original, "CASE WHEN 0 THEN " + sql + " END"));
+			text.put(part, StoredExpression.of(original, leftOut(part)));
 		}
 		else if (!sql.equals(original)) {
 			// without a comment, it is an old index, which a conversion translates
@@ -143,10 +155,31 @@ public final class IndexDefinition {
 	}
 
 	/**
+	 * Return what stands for a part that the index can't hold. It is NULL, and only names
+	 * the columns so that it follows their changes.
+	 */
+	private String leftOut(Expression part) throws SQLException {
+		logger.warn("The index {} on {} can't hold {}, so queries with that read more rows", this.index.name(),
+				this.index.table(), Place.shown(part.place().text()));
+		Set<String> words = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		SqlTokens.all(DialectRewriter.expression(part.place().text()))
+			.stream()
+			.filter((token) -> token.type() != SqlToken.Type.LITERAL)
+			.forEach((token) -> words.add(token.name()));
+		return this.table.columns()
+			.stream()
+			.filter((column) -> words.contains(column.name()))
+			.map((column) -> Quoting.identifier(column.name()) + ", ")
+			.collect(Collectors.joining("", "CASE WHEN 0 THEN coalesce(", "NULL, NULL) END"));
+	}
+
+	/**
 	 * Translate a term or the condition.
+	 * @param part the same without foreign spellings
 	 * @param nullable the value, if the term makes its NULLs equal
 	 */
-	private String translated(Expression part, @Nullable Expression nullable, boolean isCondition) throws SQLException {
+	private String translated(Expression written, Expression part, @Nullable Expression nullable) throws SQLException {
+		boolean isCondition = written == this.index.where();
 		if (this.plain) {
 			return bySqliteRules(part, isCondition);
 		}
@@ -154,13 +187,14 @@ public final class IndexDefinition {
 			Context context = this.stored.context(Part.INDEX, this.table);
 			String sql = isCondition ? condition(context, part)
 					: (nullable != null) ? withEqualNulls(context, part, nullable) : term(context, part);
-			return this.stored.finished(context, sql, part.place());
+			return this.stored.finished(context, sql, written.place());
 		}
 		catch (SQLFeatureNotSupportedException ex) {
-			if (this.index.unique()) {
+			if (this.index.unique()
+					|| SqlTokens.all(written.place().text()).stream().anyMatch((word) -> word.is("SELECT"))) {
 				throw ex;
 			}
-			return bySqliteRules(part, isCondition);
+			return leftOut(written);
 		}
 	}
 
@@ -199,7 +233,14 @@ public final class IndexDefinition {
 	}
 
 	private Value value(Context context, Expression expression) throws SQLException {
-		return new Expressions(context, StoredSql.scope(this.table)).orArray(expression);
+		Value value = new Expressions(context, StoredSql.scope(this.table)).orArray(expression);
+		if (value.origin().has(Facts.Trait.VOLATILE)) {
+			throw SqlErrors.syntax(
+					"The expression " + Place.shown(expression.place().text())
+							+ " of an index is not immutable. Store its value in a column",
+					SqlState.INVALID_OBJECT_DEFINITION);
+		}
+		return value;
 	}
 
 	/**
