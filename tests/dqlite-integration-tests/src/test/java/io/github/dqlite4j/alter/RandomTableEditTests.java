@@ -10,17 +10,19 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import io.github.dqlite4j.jdbc.internal.sqlite.SchemaFunctions;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -64,8 +66,8 @@ class RandomTableEditTests {
 				Path file = directory.resolve(seed + ".db");
 				new DatabaseBackup(new Cluster(DqliteUrl.parse(edited.getMetaData().getURL())), BackupListener.NONE)
 					.run(file);
-				try (Connection plain = DriverManager.getConnection("jdbc:sqlite:" + file)) {
-					assertThat(stored(plain)).as("plain SQLite, seed %s", seed).isEqualTo(stored(rebuilt));
+				try (Connection plain = SchemaFunctions.openFile(file)) {
+					assertThat(stored(plain)).as("backup, seed %s", seed).isEqualTo(stored(rebuilt));
 				}
 			}
 		}
@@ -169,7 +171,9 @@ class RandomTableEditTests {
 		return switch (this.random.nextInt(12)) {
 			case 0, 1 -> "alter " + column + " set default " + value(column);
 			case 2 -> "alter " + column + pick(" drop default", " set not null", " drop not null");
-			case 3, 4 -> "alter " + column + " type " + type + pick("", " using " + column + "::" + type);
+			case 3, 4 ->
+				"alter " + column + " type " + type + (this.numbers.contains(column) ? "" : pick("", " collate \"C\""))
+						+ pick("", " using " + column + "::" + type);
 			case 5 -> pick("alter d type numeric(6, 1)", "alter m type text", "alter m set default 'y'");
 			case 6 -> "add foreign key (" + number + ") references p" + pick("", " on delete set null", " not valid");
 			case 7 -> "add check (" + number + pick(" > 1)", " < 5)", " is not null)");

@@ -75,6 +75,24 @@ class TableEditTests {
 		assertThat(copiesRows(statement)).isTrue();
 	}
 
+	@Test
+	void anotherOrderOnlyBuildsIndexesAgain() throws SQLException {
+		Sql.execute(this.connection, "create table s (id int primary key, a text unique, b text, c text)",
+				"create index on s (b, id)", "create index on s (id) where c < 'b'",
+				"insert into s select i, x, x, x from (select i, chr(65 + i % 58) || i as x from generate_series(1, 500) i) g");
+		for (String collation : List.of("\"C\"", "\"default\"")) {
+			List<String> steps = new ArrayList<>();
+			this.connection.unwrap(HookableConnection.class).watch((step) -> steps.add(step.sql()));
+			Sql.execute(this.connection,
+					"alter table s alter a type text collate %1$s, alter b type text collate %1$s, alter c type text collate %1$s"
+						.formatted(collation));
+			assertThat(steps).noneMatch((step) -> step.startsWith("INSERT OR ABORT"));
+			assertThat(Sql.rows(this.connection, "pragma integrity_check")).containsExactly("ok");
+			assertThat(Sql.rows(this.connection, "select a from s where a > 'Y' order by a limit 1"))
+				.containsExactly(collation.contains("C") ? "Y140" : "y114");
+		}
+	}
+
 	/**
 	 * The steps of a copy insert rows, or create an index.
 	 */

@@ -55,6 +55,8 @@ public final class TableEdit {
 
 	private final TableDraft next;
 
+	private final ReorderedColumns reordered;
+
 	/**
 	 * Plan an edit.
 	 * @param table the table as it is
@@ -65,6 +67,7 @@ public final class TableEdit {
 		this.table = table;
 		this.old = new TableDraft(table);
 		this.next = new TableDraft(table.withSql(definition));
+		this.reordered = ReorderedColumns.between(this.old, this.next);
 	}
 
 	/**
@@ -91,8 +94,9 @@ public final class TableEdit {
 				table.rowidAlias() != null, table.hasCounter() ? StoredIdentity.firstId(table) : "no counter");
 	}
 
-	private static List<String> storageOf(ColumnDraft column) {
-		return List.of(column.name(), SqlType.affinity(column.type()), column.form().name(), column.text(Kind.COLLATE),
+	private List<String> storageOf(ColumnDraft column) {
+		return List.of(column.name(), SqlType.affinity(column.type()), column.form().name(),
+				this.reordered.names().contains(column.name()) ? "" : column.text(Kind.COLLATE),
 				column.text(Kind.GENERATED));
 	}
 
@@ -102,7 +106,8 @@ public final class TableEdit {
 	 * @throws SQLException if rows violate the new definition. The caller must roll back
 	 */
 	public boolean run() throws SQLException {
-		if (!keepsColumns() || this.next.columns().size() != this.old.columns().size()) {
+		if (!keepsColumns() || this.next.columns().size() != this.old.columns().size()
+				|| this.reordered.mayRefuseRows(this.session)) {
 			return false;
 		}
 		String definition = this.next.table().sql();
@@ -123,6 +128,9 @@ public final class TableEdit {
 		}
 		// this also makes SQLite read what was written
 		this.session.executeStored(possible ? drops : drops.subList(0, 1));
+		if (possible) {
+			this.reordered.reindex(this.session);
+		}
 		return possible;
 	}
 
@@ -134,7 +142,8 @@ public final class TableEdit {
 	private boolean renumberKeys(List<String> writes, List<String> drops) throws SQLException {
 		List<List<String>> needed = new ArrayList<>(this.session.rows(KEYS, TRIAL));
 		for (List<String> index : this.session.rows(KEYS, this.table.name())) {
-			if (!needed.isEmpty() && needed.get(0).get(1).equals(index.get(1))) {
+			if (!needed.isEmpty() && this.reordered.comparable(needed.get(0).get(1))
+				.equals(this.reordered.comparable(index.get(1)))) {
 				String name = OF_KEY + this.table.name() + needed.remove(0).get(0).substring((OF_KEY + TRIAL).length());
 				if (!name.equals(index.get(0))) {
 					writes.add(ObjectQueries.renameIndex(index.get(0), name, ""));
