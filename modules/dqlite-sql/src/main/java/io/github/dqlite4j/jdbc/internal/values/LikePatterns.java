@@ -27,6 +27,17 @@ public final class LikePatterns {
 	}
 
 	/**
+	 * Return a text with which all matches of a GLOB pattern begin.
+	 */
+	public static String prefix(String glob) {
+		int end = 0;
+		while (end < glob.length() && "*?[".indexOf(glob.charAt(end)) < 0) {
+			end++;
+		}
+		return glob.substring(0, end);
+	}
+
+	/**
 	 * Return the GLOB pattern for a LIKE pattern and its escape character, which is empty
 	 * if there is none.
 	 */

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.analysis.OrderSource;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
@@ -49,12 +50,18 @@ public final class PrefixRanges {
 	public static @Nullable String ofPattern(Context context, Expression.Like like, Value rows, Value pattern,
 			@Nullable Value escape) throws SQLException {
 		boolean glob = like.operator().equals("GLOB");
-		boolean byEngine = rows.column() != null && pattern.known() != null && (escape == null || escape.text() != null)
-				&& !isAlphabetical(context, rows);
-		if (like.negated() || byEngine
+		String knownEscape = (escape != null) ? escape.text() : "\\";
+		boolean known = rows.column() != null && pattern.known() != null && knownEscape != null;
+		if (like.negated() || known && !isAlphabetical(context, rows)
 				|| !glob && !(like.operator().equals("LIKE") && context.backend().hasTextFunctions())
 				|| escape != null && escape.known() == null || !applies(context, rows, like.pattern())) {
 			return null;
+		}
+		if (known && knownEscape != null) {
+			return ranges(context, rows, context.derive(pattern, (given) -> {
+				String text = TypedText.plain(given).toString();
+				return LikePatterns.prefix(glob ? text : LikePatterns.glob(text, knownEscape));
+			}));
 		}
 		String character = (escape != null) ? escape.sql() : "'\\'";
 		// the added wildcard keeps the pattern from ending with its escape character

@@ -6,6 +6,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -13,7 +17,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates LIKE and ILIKE.
@@ -67,7 +70,10 @@ public final class Patterns {
 		}
 		Object character = (escape == null) ? BACKSLASH : (escape.known() != null) ? escape.known().literal() : null;
 		if (pattern.known() != null && character instanceof String given) {
-			return start + " GLOB "
+			// the sign keeps the engine from preparing the statement again for each
+			// pattern
+			boolean hidden = pattern.text() == null && !context.isInSchema() && leadsAlphabeticalIndex(context, value);
+			return start + " GLOB " + (hidden ? "+" : "")
 					+ context.derive(pattern, (text) -> LikePatterns.glob(TypedText.plain(text).toString(), given))
 					+ ")";
 		}
@@ -89,6 +95,16 @@ public final class Patterns {
 	public static boolean ignoresCase(Context context, Expression.Like like) {
 		return like.operator().equals("ILIKE")
 				|| like.operator().equals("LIKE") && new Citexts(context).ignoresCase(like.value(), like.pattern());
+	}
+
+	/**
+	 * The engine finds no prefix in such an index by itself.
+	 */
+	private static boolean leadsAlphabeticalIndex(Context context, Value value) throws SQLException {
+		Table.Column column = value.column();
+		Table table = (column != null && column.leads()) ? context.table(null, column.table()) : null;
+		return column != null && table != null && CollationNames.isAlphabetical(table.collation(column))
+				&& table.isSortedBy(Quoting.identifier(column.name()), column);
 	}
 
 	/**
