@@ -20,14 +20,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.ParameterConverter;
 import io.github.dqlite4j.tool.cli.Output;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A column of another database.
@@ -40,9 +42,10 @@ import org.jspecify.annotations.Nullable;
  * @param origin where its values come from
  * @param expression the default, or what computes it, in the SQL of that database
  * @param specialType the declaration of a type that JDBC does not have, such as an enum
+ * @param collation the name of a collation that it keeps here
  */
 record ForeignColumn(String name, int type, int size, int scale, boolean required, Origin origin,
-		@Nullable String expression, @Nullable String specialType) {
+		@Nullable String expression, @Nullable String specialType, @Nullable String collation) {
 
 	private static final int LONGEST_VARCHAR = 65_535;
 
@@ -56,8 +59,9 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 	/**
 	 * Create a column from the current row of {@link DatabaseMetaData#getColumns}.
 	 * @param enumType its type if that is an enum
+	 * @param collation the name of a collation that it keeps here
 	 */
-	static ForeignColumn of(ResultSet row, @Nullable String enumType) throws SQLException {
+	static ForeignColumn of(ResultSet row, @Nullable String enumType, @Nullable String collation) throws SQLException {
 		int size = row.getInt("COLUMN_SIZE");
 		String typeName = row.getString("TYPE_NAME").toLowerCase(Locale.ROOT);
 		Origin origin = "YES".equals(row.getString("IS_AUTOINCREMENT")) ? Origin.COUNTED
@@ -68,7 +72,8 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 				SPECIAL_TYPES.contains(typeName) ? typeName.toUpperCase(Locale.ROOT)
 						: (row.getInt("DATA_TYPE") == Types.ARRAY)
 								? arrayType(typeName, size, row.getInt("DECIMAL_DIGITS"))
-								: typeName.equals("money") ? MONEY : enumType);
+								: typeName.equals("money") ? MONEY : enumType,
+				collation);
 	}
 
 	/**
@@ -123,7 +128,7 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 	 */
 	ForeignColumn asText() {
 		return new ForeignColumn(this.name, (this.type == Types.ARRAY) ? Types.ARRAY : Types.LONGVARCHAR, this.size, 0,
-				this.required, this.origin, this.expression, null);
+				this.required, this.origin, this.expression, null, this.collation);
 	}
 
 	/**
@@ -131,14 +136,16 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 	 */
 	ForeignColumn withoutExpression() {
 		return new ForeignColumn(this.name, this.type, this.size, this.scale, this.required, Origin.GIVEN, null,
-				this.specialType);
+				this.specialType, this.collation);
 	}
 
 	/**
 	 * Return the type and the constraints for the declaration.
 	 */
 	String declaration() {
-		String declaration = declaredType() + (this.required ? " NOT NULL" : "");
+		String declaration = declaredType()
+				+ ((this.collation != null) ? " COLLATE " + Quoting.name(this.collation) : "")
+				+ (this.required ? " NOT NULL" : "");
 		if (this.expression == null) {
 			return declaration;
 		}

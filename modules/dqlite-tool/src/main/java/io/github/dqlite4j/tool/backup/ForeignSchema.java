@@ -17,9 +17,11 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A schema of another database, as described by JDBC and the standard information schema.
@@ -56,6 +58,16 @@ final class ForeignSchema {
 			JOIN pg_namespace n ON n.oid = t.relnamespace CROSS JOIN generate_series(1, indnkeyatts) k
 			LEFT JOIN pg_attribute a ON attrelid = indrelid AND attnum = indkey[k - 1]
 			WHERE nspname = ? AND t.relname = ? ORDER BY 1, k""";
+
+	/**
+	 * The table, column and collation of each column that names one, and whether it is a
+	 * built-in one of a plain text.
+	 */
+	private static final String COLLATIONS = """
+			SELECT relname, attname, collname, c.oid < 16384 AND atttypid IN ('text'::regtype, 'varchar'::regtype, 'bpchar'::regtype)
+			FROM pg_attribute JOIN pg_class r ON r.oid = attrelid JOIN pg_namespace n ON n.oid = relnamespace
+			JOIN pg_collation c ON c.oid = attcollation
+			WHERE nspname = ? AND relkind IN ('r', 'p') AND collname <> 'default' AND atttypid <> 'name'::regtype ORDER BY 1, 2""";
 
 	private static final String VIEWS = """
 			SELECT table_name, view_definition FROM information_schema.views WHERE table_schema = ? ORDER BY table_name""";
@@ -191,15 +203,27 @@ final class ForeignSchema {
 		String pattern = table.replace(escape, escape + escape).replace("_", escape + "_").replace("%", escape + "%");
 		List<ForeignColumn> columns = new ArrayList<>();
 		List<String> enums = isPostgreSql() ? query(VISIBLE_ENUMS).stream().map((row) -> row[0]).toList() : List.of();
+		Map<String, String> collations = collations().stream()
+			.filter((row) -> row[0].equals(table) && keepsCollation(row))
+			.collect(Collectors.toMap((row) -> row[1], (row) -> row[2]));
 		try (ResultSet rows = this.metaData.getColumns(this.catalog, this.schema, pattern, "%")) {
 			while (rows.next()) {
 				// H2 names the type by its labels
 				String type = rows.getString("TYPE_NAME");
 				columns.add(ForeignColumn.of(rows,
-						enums.contains(type) ? Quoting.name(type) : type.startsWith("ENUM(") ? type : null));
+						enums.contains(type) ? Quoting.name(type) : type.startsWith("ENUM(") ? type : null,
+						collations.get(rows.getString("COLUMN_NAME"))));
 			}
 		}
 		return columns;
+	}
+
+	private List<String[]> collations() throws SQLException {
+		return isPostgreSql() ? query(COLLATIONS) : List.of();
+	}
+
+	private static boolean keepsCollation(String[] row) {
+		return !NO.contains(row[3]) && (CollationNames.isAlphabetical(row[2]) || CollationNames.isByCodePoint(row[2]));
 	}
 
 	private List<String> primaryKey(String table) throws SQLException {
@@ -350,6 +374,10 @@ final class ForeignSchema {
 		List<String> omissions = new ArrayList<>();
 		if (sql != null) {
 			query(sql).forEach((row) -> omissions.add(row[0] + ": " + row[1]));
+			collations().stream()
+				.filter((row) -> !keepsCollation(row))
+				.forEach((row) -> omissions
+					.add("COLLATE of " + row[0] + "." + row[1] + ": it has the order of the database"));
 		}
 		else {
 			omissions.add("sequences, triggers and stored code, if there are any: they can't be listed");

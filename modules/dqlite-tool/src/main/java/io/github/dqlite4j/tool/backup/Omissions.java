@@ -35,9 +35,6 @@ final class Omissions {
 			FROM pg_constraint JOIN rel ON rel.oid = conrelid WHERE contype IN ('p', 'u') AND condeferrable
 			UNION ALL SELECT 'NULLS NOT DISTINCT of ' || relname, 'the index accepts several NULLs'
 			FROM rel WHERE relkind = 'i' AND pg_get_indexdef(oid) LIKE '% NULLS NOT DISTINCT%'
-			UNION ALL SELECT 'COLLATE of ' || relname || '.' || attname, 'texts are compared by code point'
-			FROM pg_attribute JOIN rel ON rel.oid = attrelid JOIN pg_collation c ON c.oid = attcollation
-			WHERE relkind IN ('r', 'p') AND collname NOT IN ('default', 'C', 'POSIX')
 			UNION ALL SELECT CASE typtype WHEN 'd' THEN 'DOMAIN ' ELSE 'TYPE ' END || typname,
 			'its columns keep their values, but not its rules' FROM pg_type
 			WHERE typnamespace IN (TABLE own) AND oid NOT IN (TABLE foreign_made) AND typtype <> 'e'

@@ -28,7 +28,9 @@ class PostgreSqlRestoreTests {
 	private static final String SCHEMA = """
 			create domain amount as int check (value > 0);
 			create type pair as (a int, b int);
-			create table t (id uuid primary key, "Owner" text collate "ucs_basic", n int check (n is not null), span int4range,
+			create table code (plain text, c text collate "C");
+			insert into code values ('a', 'a'), ('B', 'B');
+			create table t (id uuid primary key, "Owner" text collate "sv-x-icu", n int check (n is not null), span int4range,
 				exclude using gist (span with &&));
 			insert into t values (gen_random_uuid(), 'ada', 1, null);
 			create index short_id on t (substring(id::text, 1, 8));
@@ -72,6 +74,7 @@ class PostgreSqlRestoreTests {
 					"ROW LEVEL SECURITY of t", "RULE keep of t", "SCHEMA audit", "TYPE pair", "TYPE of t.span",
 					"TYPE of post.grid", "GENERATED ALWAYS of post.id", "INCREMENT of post",
 					"OPERATOR public.===(integer,integer)");
+			assertThat(Sql.rows(target, "select min(plain), min(c) from code")).containsExactly("a|B");
 			assertThat(Sql.rows(target,
 					"select tags, prices, grid from post where 'a,b' = any (tags) and times = '{2026-01-02 02:00Z}' and doc @> '{\"a\":2}'"))
 				.containsExactly("{\"a,b\",NULL}|{1.50}|[[1],[2]]");
