@@ -9,12 +9,22 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.Sql;
 
 /**
  * Debian's PostgreSQL on loopback, with a database that sorts texts by code point and
  * knows the case of all letters.
  */
 final class PostgreSql implements AutoCloseable {
+
+	/**
+	 * Texts have the order of ICU, but change their case letter by letter, as with the
+	 * usual locales of the C library: {@code upper('ß')} is not {@code SS}.
+	 */
+	private static final String CASES = """
+			alter function pg_catalog.%1$s(text) rename to icu_%1$s;
+			create function pg_catalog.%1$s(text) returns text language sql immutable strict parallel safe
+			return icu_%1$s($1 collate "C.utf8")""";
 
 	private final Process process;
 
@@ -41,8 +51,10 @@ final class PostgreSql implements AutoCloseable {
 			statement.execute("alter system set fsync = off");
 			statement.execute("alter system set jit = off");
 			statement.execute("select pg_reload_conf()");
-			statement.execute("create database oracle template template0 encoding 'UTF8' locale 'C.UTF-8'");
+			statement.execute("create database oracle template template0 encoding 'UTF8' locale 'C.UTF-8' "
+					+ "locale_provider icu icu_locale 'en'");
 		}
+		Sql.execute(url("oracle"), CASES.formatted("lower"), CASES.formatted("upper"), CASES.formatted("initcap"));
 		return new Database(url("oracle"));
 	}
 

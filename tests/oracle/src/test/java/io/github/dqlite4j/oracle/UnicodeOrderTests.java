@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-import io.github.dqlite4j.testing.SharedNode;
-import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,12 +20,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import io.github.dqlite4j.testing.SharedNode;
+import io.github.dqlite4j.testing.Sql;
+
 import static io.github.dqlite4j.oracle.ThreeDatabases.column;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests that {@code unicodeOrder} gives the answers of PostgreSQL's {@code und-x-icu}.
+ * Tests that a new database gives the answers of PostgreSQL's {@code und-x-icu}, and that
+ * an older one does with {@code unicodeOrder}.
  */
 @Tag("slow")
 class UnicodeOrderTests {
@@ -67,7 +71,9 @@ class UnicodeOrderTests {
 			create index on names (name, id)""";
 
 	@RegisterExtension
-	static final ThreeDatabases databases = new ThreeDatabases("?unicodeOrder=true");
+	static final ThreeDatabases databases = new ThreeDatabases("");
+
+	private static Connection older;
 
 	@BeforeAll
 	static void createTables() throws SQLException {
@@ -75,6 +81,14 @@ class UnicodeOrderTests {
 			Sql.execute(connection, "create extension citext",
 					SCHEMA.formatted(databases.ours().contains(connection) ? "" : "collate \"und-x-icu\""));
 		}
+		String url = SharedNode.createDatabase();
+		Sql.execute(url + "?unicodeOrder=false", "create extension citext", SCHEMA.formatted(""));
+		older = DriverManager.getConnection(url + "?unicodeOrder=true");
+	}
+
+	@AfterAll
+	static void close() throws SQLException {
+		older.close();
 	}
 
 	@ParameterizedTest
@@ -131,7 +145,7 @@ class UnicodeOrderTests {
 			select count(distinct case when ci < 'f' then name end) from p => 4
 			""")
 	void everyClauseHasTheSameOrder(String query, String expected) throws SQLException {
-		for (Connection connection : databases.all()) {
+		for (Connection connection : Stream.concat(databases.all().stream(), Stream.of(older)).toList()) {
 			assertThat(String.join(" ", column(connection, query))).as("%s on %s", query, connection)
 				.isEqualTo(expected);
 		}
@@ -145,10 +159,9 @@ class UnicodeOrderTests {
 			select max(json_build_object('n', name) ->> 'n') from p => Zoe
 			select p.name from p union select 'b' order by p.name => adam Adam b Émile eve Zoe
 			select 'B' union select 'a' order by 1 collate binary => B a
-			/* verbatim */ select id from p order by name => 4 1 2 5 3
 			""")
-	void valuesOfSqliteAreSorted(String query, String expected) throws SQLException {
-		assertThat(String.join(" ", column(databases.all().get(0), query))).isEqualTo(expected);
+	void theOptionSortsValuesOfSqlite(String query, String expected) throws SQLException {
+		assertThat(String.join(" ", column(older, query))).isEqualTo(expected);
 	}
 
 	@Test
@@ -207,25 +220,25 @@ class UnicodeOrderTests {
 	}
 
 	@Test
-	void equalityPrefixesAndCodePointsKeepTheirIndexes() throws SQLException {
+	void theOptionLeavesIndexesToEqualityPrefixesAndCodePoints() throws SQLException {
 		for (String rest : List.of("name = 'eve'", "name like 'e%'", "name = greatest('a', 'B')", "lower(name) = 'eve'",
 				"id > 3 order by id", "rowid > 3 order by rowid",
 				"name collate \"C\" > 'e' order by name collate \"C\"", "(rank, id) > ('e', 1) order by rank")) {
-			assertThat(Sql.rows(databases.all().get(0), "explain query plan select * from p where " + rest).toString())
-				.as(rest)
+			assertThat(Sql.rows(older, "explain query plan select * from p where " + rest).toString()).as(rest)
 				.contains("SEARCH p")
 				.doesNotContain("SCAN p", "FOR ORDER BY");
 		}
 	}
 
 	@Test
-	void definitionsAndVersionsDoNotDependOnTheOption() throws SQLException {
+	void definitionsAndVersionsOfAnOlderDatabaseDoNotDependOnTheOption() throws SQLException {
 		List<List<String>> schemas = new ArrayList<>();
 		for (boolean option : List.of(false, true)) {
 			try (Connection connection = DriverManager
 				.getConnection(SharedNode.createDatabase() + "?versions=true&unicodeOrder=" + option)) {
-				Sql.execute(connection, SCHEMA.formatted(""), "alter table p add check (name >= 'Adam')",
-						"create unique index on p (code) where name > 'a'", "call dolt_commit('-Am', 'first')",
+				Sql.execute(connection, "/* verbatim */ create table earlier (name text)", SCHEMA.formatted(""),
+						"alter table p add check (name >= 'Adam')", "create unique index on p (code) where name > 'a'",
+						"call dolt_commit('-Am', 'first')",
 						"insert into p (id, name, code) values (6, 'x', 'eve') on conflict (code) where name > 'a' do nothing",
 						"delete from p where id < 4", "call dolt_reset('--hard')",
 						"create table copied as select max(name) m from p");
