@@ -401,7 +401,7 @@ class MergeTests {
 			run(this.branch, "INSERT INTO pet (name) VALUES ('theirs')");
 			merge();
 		}
-		assertThat(query(this.main, "SELECT name, count(*) FROM pet GROUP BY name")).containsExactly("Rex 1", "ours 3",
+		assertThat(query(this.main, "SELECT name, count(*) FROM pet GROUP BY name")).containsExactly("ours 3", "Rex 1",
 				"theirs 3");
 		assertThat(query(this.main, "SELECT id FROM pet WHERE id < 10")).containsExactly("1", "2");
 	}

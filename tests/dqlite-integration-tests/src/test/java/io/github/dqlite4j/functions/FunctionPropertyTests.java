@@ -33,6 +33,8 @@ class FunctionPropertyTests {
 
 	private static final String LETTERS = "aAiIkKsS\u212a\u0130\u0131\u017fσςΣιΙßÿµǅтȺⱥ\ud801\udc00\ud801\udc28 \"\\\n";
 
+	private static final String SORTED = "aaaAAáæelL·ŀиИй\u0306 -1\u0001\u200b\u2603\u4e00\ud840\udc00";
+
 	private static final String ROWS = "WITH t(i, x) AS (VALUES (1, ?1), (2, ?2), (3, ?3), (4, ?4), (5, ?5)) ";
 
 	private static final List<String> ZONES = ZoneId.getAvailableZoneIds().stream().sorted().toList();
@@ -136,9 +138,17 @@ class FunctionPropertyTests {
 		nodes.values("SELECT dqlite_spellings(?1, ?2), dqlite_first_spelling(?1, ?2), dqlite_last_spelling(?1, ?2)",
 				r.mostly(r.oneOf(text, Cases.lower(text), Cases.upper(text))), r.mostly(function));
 		assertIsFoundByItsSpellings(text, function);
+		assertIsInTheOrderOfItsKey(r.text(SORTED, 4), r.text(SORTED, 4));
 		nodes.value("dqlite_glob(?, ?)", r.mostly(r.text("%_*?[]\\é", 6)), r.mostly(r.oneOf("", "\\", "é", "%", "ab")));
 		assertThat(nodes.value("(?1 GLOB dqlite_glob(?2, '!')) = (?1 LIKE ?2 ESCAPE '!')", r.text("%_*?[]é", 2) + "a",
 				r.text("%%__*?[]é!", 3) + "a"))
+			.isEqualTo(1L);
+	}
+
+	private static void assertIsInTheOrderOfItsKey(String first, String second) throws IOException {
+		assertThat(nodes.value("(?1 < ?2 COLLATE dqlite_unicode) = (dqlite_order_key(?1) < dqlite_order_key(?2))",
+				first, second))
+			.as("%s and %s", first, second)
 			.isEqualTo(1L);
 	}
 

@@ -13,12 +13,15 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.execution.Action;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.execution.Translated;
+import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
@@ -36,7 +39,6 @@ import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the statements of one connection, and keeps the results until the schema
@@ -491,7 +493,9 @@ final class Translations {
 				return false;
 			}
 			this.used = true;
-			return this.tables.order(this.deadline).isAlphabetical(!sessions.cluster().options().codePointOrder());
+			DatabaseOrder order = this.tables.order(this.deadline);
+			return order.isAlphabetical(order == DatabaseOrder.OPEN && !sessions.cluster().options().codePointOrder()
+					&& Translations.this.executor.allHaveForms(this.deadline));
 		}
 
 		@Override

@@ -46,11 +46,10 @@ public enum DatabaseOrder {
 	private static final Set<String> WITH_OWN_ORDER = Set.of("CITEXT", "VARCHAR_IGNORECASE", "INET", "CIDR", "MACADDR");
 
 	/**
-	 * The first columns of the tables of Flyway and Liquibase, whose names can be chosen.
+	 * Columns that tell the tables of Flyway and Liquibase, whose names can be chosen.
 	 */
-	private static final List<List<String>> MIGRATION_HISTORIES = List.of(
-			List.of("installed_rank", "version", "description"), List.of("id", "author", "filename"),
-			List.of("id", "locked", "lockgranted"));
+	private static final List<List<String>> MIGRATION_HISTORIES = List.of(List.of("installed_rank", "installed_by"),
+			List.of("dateexecuted", "orderexecuted"), List.of("lockgranted", "lockedby"));
 
 	/**
 	 * Return the order of a database.
@@ -115,13 +114,10 @@ public enum DatabaseOrder {
 	 * table of an application, and neither get the mark nor tell the order.
 	 */
 	public static boolean isOfApplication(TableDefinition table) {
-		List<String> first = table.columns()
-			.stream()
-			.limit(3)
-			.map((column) -> column.name().toLowerCase(Locale.ROOT))
-			.toList();
+		List<String> names = table.columns().stream().map((column) -> column.name().toLowerCase(Locale.ROOT)).toList();
 		return !table.isVirtual() && !table.name().matches("(?i)(dqlite|sqlite)_.*")
-				&& !MIGRATION_HISTORIES.contains(first) && !SystemTables.isDefinedBy(table.place().text());
+				&& MIGRATION_HISTORIES.stream().noneMatch(names::containsAll)
+				&& !SystemTables.isDefinedBy(table.place().text());
 	}
 
 	/**
