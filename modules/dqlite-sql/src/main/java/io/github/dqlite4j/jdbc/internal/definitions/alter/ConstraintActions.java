@@ -77,7 +77,7 @@ public final class ConstraintActions {
 	private static void addCheck(TableAlteration alteration, Clause check) throws SQLException {
 		boolean sharesName = ConstraintNames.find(alteration.draft(), check.name()) != null;
 		alteration.draft().constraints().add(check);
-		if (!sharesName && alteration.hasStoredColumns()
+		if (!sharesName && !check.judgesOnlyWrites() && alteration.hasStoredColumns()
 				&& alteration.session()
 					.rows("SELECT 1 FROM " + alteration.table().qualified() + " WHERE (" + check.expression()
 							+ ") IS NULL LIMIT 1")

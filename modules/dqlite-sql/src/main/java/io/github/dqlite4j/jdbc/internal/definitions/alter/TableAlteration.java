@@ -358,7 +358,8 @@ public final class TableAlteration {
 	}
 
 	/**
-	 * Rebuild the table. Converted values must still fit the foreign keys.
+	 * Rebuild the table. Converted values must still fit the foreign keys, unless the
+	 * connection has turned them off to convert parents and children together.
 	 */
 	private void rebuild(StoredTable stored) throws SQLException {
 		ParentKeys parents = new ParentKeys(this.catalog);
@@ -369,8 +370,10 @@ public final class TableAlteration {
 		this.empty = !new Rebuild(this.catalog, stored, this.draft, this.indexes, this.conversions).run();
 		new DecimalKeys(this.catalog).align(Stream.concat(addedKeys().stream(), orphans.keySet().stream()).toList());
 		new FormKeys(this.catalog).align(addedKeys());
-		for (Map.Entry<ForeignKey, Long> key : orphans.entrySet()) {
-			parents.requireRows(key.getKey(), key.getValue());
+		if (!orphans.isEmpty() && ForeignKeyChecks.of(session()).enforced()) {
+			for (Map.Entry<ForeignKey, Long> key : orphans.entrySet()) {
+				parents.requireRows(key.getKey(), key.getValue());
+			}
 		}
 	}
 

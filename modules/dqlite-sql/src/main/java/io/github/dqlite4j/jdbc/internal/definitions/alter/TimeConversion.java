@@ -52,8 +52,15 @@ public record TimeConversion(ZoneId jvm, @Nullable ZoneId hibernate) {
 	 * Return the action of {@code ALTER TABLE} that converts a column.
 	 */
 	public String action(Table.Column column, Use use) {
-		return "ALTER COLUMN " + Quoting.name(column.name()) + " TYPE " + StoredForm.TIME.marked(typeOf(column))
+		return "ALTER COLUMN " + Quoting.name(column.name()) + " TYPE " + type(column)
 				+ (column.generated() ? "" : " USING " + value(column, use));
+	}
+
+	/**
+	 * Return the new type of a column, with its mark.
+	 */
+	public static String type(Table.Column column) {
+		return StoredForm.TIME.marked(typeOf(column));
 	}
 
 	/**

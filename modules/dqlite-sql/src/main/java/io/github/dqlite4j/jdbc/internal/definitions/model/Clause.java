@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.definitions.steps.StoredStatements;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -116,6 +118,19 @@ public final class Clause {
 	 */
 	public boolean judgesOnlyWrites() {
 		return is(Kind.CHECK) && expression().startsWith(StoredExpression.UNLESS_RECHECKED);
+	}
+
+	/**
+	 * Return whether this CHECK refuses a row that a table has. A conversion turns the
+	 * checks off, because today's clock or its own zone must not judge what was accepted
+	 * before.
+	 */
+	public boolean refusesRowOf(SchemaObject table, StoredStatements session) throws SQLException {
+		boolean spared = judgesOnlyWrites()
+				&& session.texts("SELECT * FROM pragma_ignore_check_constraints").contains("1");
+		return !spared
+				&& !session.rows("SELECT 1 FROM " + table.qualified() + " WHERE NOT (" + expression() + "\n) LIMIT 1")
+					.isEmpty();
 	}
 
 	public boolean uses(String column) {

@@ -350,9 +350,8 @@ public final class Rebuild {
 		List<String> known = this.old.clauses().stream().map(Clause::expression).toList();
 		for (Clause check : this.draft.clauses()) {
 			boolean converted = this.conversions.keySet().stream().anyMatch((column) -> check.checks(column.name()));
-			if (check.judgesOnlyWrites() && (converted || !known.contains(check.expression())) && !this.session
-				.rows("SELECT 1 FROM " + this.table.qualified() + " WHERE NOT (" + check.expression() + ") LIMIT 1")
-				.isEmpty()) {
+			if (check.judgesOnlyWrites() && (converted || !known.contains(check.expression()))
+					&& check.refusesRowOf(this.table.object(), this.session)) {
 				throw ExistingRowErrors.ofCheck(this.table.name(), check.toString());
 			}
 		}

@@ -180,7 +180,7 @@ public final class TableEdit {
 		}
 		for (Clause clause : this.next.clauses()) {
 			if (clause.is(Kind.CHECK) && !known.contains(clause.expression())
-					&& hasRow("NOT (" + clause.expression() + "\n)")) {
+					&& clause.refusesRowOf(this.table, this.session)) {
 				throw ExistingRowErrors.ofCheck(this.table.name(), clause.toString());
 			}
 		}
