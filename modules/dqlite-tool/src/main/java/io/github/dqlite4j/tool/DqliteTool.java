@@ -3,6 +3,13 @@ package io.github.dqlite4j.tool;
 import java.nio.file.Path;
 import java.util.List;
 
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
+
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.tool.backup.BackupCommand;
 import io.github.dqlite4j.tool.backup.RestoreCommand;
@@ -23,18 +30,13 @@ import io.github.dqlite4j.tool.cluster.internal.DisconnectCommand;
 import io.github.dqlite4j.tool.cluster.internal.ReaderCommand;
 import io.github.dqlite4j.tool.cluster.internal.ReadyCommand;
 import io.github.dqlite4j.tool.cluster.internal.SecretCommand;
+import io.github.dqlite4j.tool.internal.convert.ConvertCommand;
 import io.github.dqlite4j.tool.internal.export.ExportCommand;
 import io.github.dqlite4j.tool.migration.CheckCommand;
 import io.github.dqlite4j.tool.node.RecoverCommand;
 import io.github.dqlite4j.tool.node.ServerCommand;
 import io.github.dqlite4j.tool.node.StatusCommand;
 import io.github.dqlite4j.tool.sql.SqlCommand;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /**
  * The command-line tool.
@@ -71,7 +73,8 @@ public final class DqliteTool implements Runnable {
 				new ConnectionsCommand(), new DisconnectCommand(), new TransferCommand(), new AssignCommand(),
 				new AddCommand(), new RemoveCommand(), new DescribeCommand(), new WeightCommand(), new BackupCommand(),
 				new RestoreCommand(), new ExportCommand(), new ArchiveCommand(), new CheckCommand(),
-				new StatusCommand(), new RecoverCommand(), new SecretCommand(), new ReaderCommand())
+				new ConvertCommand(), new StatusCommand(), new RecoverCommand(), new SecretCommand(),
+				new ReaderCommand())
 			.forEach(commandLine::addSubcommand);
 		commandLine.setExecutionExceptionHandler(new FailureReporter());
 		commandLine.setExecutionStrategy(new StandardStreams());

@@ -40,7 +40,24 @@ public final class ReleasedData {
 	 * @throws SQLException if a statement fails
 	 */
 	public static void verifyApp(String release, String url) throws SQLException {
-		verifyCommonTables(url);
+		verifyApp(release, url, false);
+	}
+
+	/**
+	 * Like {@link #verifyApp(String, String)}, after a conversion, which rounds times to
+	 * microseconds, and lets a generated column have all its digits.
+	 * @param release the release
+	 * @param url the URL of the database
+	 * @throws SQLException if a statement fails
+	 */
+	public static void verifyConvertedApp(String release, String url) throws SQLException {
+		verifyApp(release, url, true);
+	}
+
+	private static void verifyApp(String release, String url, boolean converted) throws SQLException {
+		verifyCommonTables(url, VALUES.stream()
+			.map((value) -> (converted && value instanceof LocalDateTime time) ? time.withNano(123_457_000) : value)
+			.toList());
 		if (!release.equals(Fixtures.SECOND_RELEASE)) {
 			verifyBoundedSequences(url);
 		}
@@ -51,17 +68,17 @@ public final class ReleasedData {
 			verifySchemasAndArrays(url);
 		}
 		if (Fixtures.since(Fixtures.FIFTH_RELEASE).contains(release)) {
-			verifyDecimalsAndCopies(url);
+			verifyDecimalsAndCopies(url, converted);
 		}
 		if (Fixtures.since(Fixtures.SIXTH_RELEASE).contains(release)) {
 			verifyTextArray(url);
 		}
 	}
 
-	private static void verifyCommonTables(String url) throws SQLException {
+	private static void verifyCommonTables(String url, List<Object> values) throws SQLException {
 		verifyReadings(url);
 		try (Connection connection = DriverManager.getConnection(url)) {
-			verifyTypes(connection);
+			verifyTypes(connection, values);
 			expect(connection, "PRAGMA user_version", "7");
 			expect(connection, "SELECT count(*), sum(n) FROM tick", "60|1830");
 			expect(connection, "SELECT id FROM area WHERE west <= 25 AND east >= 25", "2");
@@ -147,7 +164,7 @@ public final class ReleasedData {
 		}
 	}
 
-	private static void verifyDecimalsAndCopies(String url) throws SQLException {
+	private static void verifyDecimalsAndCopies(String url, boolean converted) throws SQLException {
 		try (Connection connection = DriverManager.getConnection(url)) {
 			expect(connection, "SELECT rate, total FROM loan ORDER BY rate", "1.50|12345678901234567890.10", "10|9.00");
 			expectFailure(connection, "INSERT INTO loan (rate) VALUES (1.500)", "23505");
@@ -157,7 +174,9 @@ public final class ReleasedData {
 					"UPDATE loan SET risks = risks || '{medium}' WHERE rate = 10");
 			expect(connection, "SELECT r FROM loan, unnest(risks) r WHERE rate = 10 ORDER BY r", "low", "medium",
 					"high");
-			expectFailure(connection, "INSERT INTO payment (net) VALUES (9999999999999.99)", "22003");
+			if (!converted) {
+				expectFailure(connection, "INSERT INTO payment (net) VALUES (9999999999999.99)", "22003");
+			}
 			expect(connection, "SELECT gross FROM payment ORDER BY net", "10.50", "70.00");
 			// only the row "first schema" lets this schema find a table of public
 			Sql.execute(connection, "SET search_path = depot");
@@ -235,13 +254,13 @@ public final class ReleasedData {
 		expect(connection, "/* verbatim */ SELECT * FROM a_names, a_name_count, first_note", "Ann|1|3");
 	}
 
-	private static void verifyTypes(Connection connection) throws SQLException {
+	private static void verifyTypes(Connection connection, List<Object> values) throws SQLException {
 		try (Statement statement = connection.createStatement();
 				ResultSet rows = statement.executeQuery("SELECT * FROM types ORDER BY id")) {
 			for (boolean filled : List.of(true, false)) {
 				expectEqual("another row of types", true, rows.next());
-				for (int i = 0; i < VALUES.size(); i++) {
-					Object value = VALUES.get(i);
+				for (int i = 0; i < values.size(); i++) {
+					Object value = values.get(i);
 					expectEqual(rows.getMetaData().getColumnName(i + 2), filled ? value : null,
 							rows.getObject(i + 2, value.getClass()));
 				}

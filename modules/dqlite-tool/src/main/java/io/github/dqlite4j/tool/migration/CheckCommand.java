@@ -37,6 +37,7 @@ import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.internal.sqlite.SchemaFunctions;
+import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.node.internal.libraries.NativeDependency;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
@@ -45,6 +46,7 @@ import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
 import io.github.dqlite4j.tool.cli.internal.ScriptFile;
+import io.github.dqlite4j.tool.internal.convert.Plan;
 import io.github.dqlite4j.tool.internal.findings.Finding;
 
 /**
@@ -152,22 +154,26 @@ public final class CheckCommand implements Callable<Integer> {
 		}
 	}
 
-	private int checkDatabase(ConnectionOptions options) throws SQLException {
+	private int checkDatabase(ConnectionOptions options) throws IOException, SQLException {
 		// a row may be larger than the default limit
 		ConnectionOptions large = options.toBuilder().set(OptionKey.MAX_MESSAGE_SIZE, "1073741824").build();
 		try (Connection connection = new DqliteDataSource(large).getConnection()) {
-			return checkData(connection);
+			return checkData(connection, connection.unwrap(CatalogConnection.class).allHaveForms());
 		}
 	}
 
 	private int checkFile(Path file) throws IOException, SQLException {
 		NativeDependency.SQLITE_JDBC.load(file.toAbsolutePath().getParent(), SQLiteJDBCLoader::initialize);
 		try (Connection connection = SchemaFunctions.openFile(file)) {
-			return checkData(connection);
+			return checkData(connection, true);
 		}
 	}
 
-	private int checkData(Connection connection) throws SQLException {
+	/**
+	 * Check the rows and views.
+	 * @param convertible whether {@code convert} can work on this database or on its copy
+	 */
+	private int checkData(Connection connection, boolean convertible) throws IOException, SQLException {
 		DataCheck check = new DataCheck(connection, this.rows);
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
 		List<Finding> findings;
@@ -185,12 +191,42 @@ public final class CheckCommand implements Callable<Integer> {
 			this.output.rows(findings.stream().map(Finding::json).toList());
 		}
 		findings.forEach((finding) -> finding.lines().forEach((line) -> this.output.say(Output.printable(line))));
+		String note = convertible ? conversionNote(connection) : null;
+		if (note != null) {
+			note(Output.printable(note));
+		}
 		if (findings.stream().anyMatch((finding) -> finding.count() > 0)) {
 			throw new CommandFailure("Problems found: " + findings.stream().mapToLong(Finding::count).sum() + ". "
 					+ check.extent() + ". Nothing was changed.");
 		}
 		this.output.say("No problems found. " + check.extent());
 		return ExitStatus.OK;
+	}
+
+	/**
+	 * Old columns are no problem, because they read and are written as before.
+	 */
+	private static @Nullable String conversionNote(Connection connection) throws IOException {
+		try {
+			List<String> tables = Plan.oldTables(connection);
+			return tables.isEmpty() ? null : "Note: 'dqlite convert' shows the columns and definitions of "
+					+ String.join(", ", tables) + " that have the forms of an earlier release, and converts them.";
+		}
+		catch (SQLException ex) {
+			return "Note: it is not known whether 'dqlite convert' would change anything. " + ex.getMessage();
+		}
+	}
+
+	/**
+	 * Programs take each row of the JSON for a problem.
+	 */
+	private void note(String text) {
+		if (this.output.isJson()) {
+			this.output.err().println(text);
+		}
+		else {
+			this.output.say(text);
+		}
 	}
 
 	private int checkScripts() throws IOException, SQLException {
@@ -209,8 +245,7 @@ public final class CheckCommand implements Callable<Integer> {
 				check.run(script.toString(), read(script), this.mysql);
 			}
 			problems = check.finish();
-			// programs take each row of the JSON for a problem
-			check.notes().forEach(this.output.isJson() ? this.output.err()::println : this.output::say);
+			check.notes().forEach(this::note);
 		}
 		return report(problems, (problem) -> problem.get("line") + ": " + problem.get("sql"),
 				"Scripts: " + scripts.size());

@@ -254,7 +254,7 @@ class DataCheckTests {
 		String out = Tool.run("check", "--rows", "2", this.url).failed(ExitStatus.FAILED, "found: 2000").out();
 		assertThat(out).contains("\\u001b[2J.a\\nb: invalid value in 1000 rows", "_rowid_=2: ", "and 998 more")
 			.doesNotContain("\u001b", "_rowid_=3")
-			.hasLineCount(10)
+			.hasLineCount(11)
 			.hasSizeLessThan(1500);
 		write(repairs().get(0));
 		assertThat(summary()).containsExactly("a\nb 22001 1000");

@@ -96,6 +96,13 @@ public final class Finding {
 	}
 
 	/**
+	 * Return the key of a row, such as {@code id=7}.
+	 */
+	public static String showKey(Map<String, String> key) {
+		return key.entrySet().stream().map(Object::toString).collect(Collectors.joining(", "));
+	}
+
+	/**
 	 * Count an occurrence.
 	 * @param limit the most examples to keep
 	 * @return whether it should be {@link #add added} as an example
@@ -110,6 +117,13 @@ public final class Finding {
 	 */
 	public void add(Map<String, String> key, @Nullable Object value, String reason) {
 		this.examples.add(new Example(key, show(value), reason));
+	}
+
+	/**
+	 * Return the name of its table or view.
+	 */
+	public String table() {
+		return this.table;
 	}
 
 	/**
@@ -169,9 +183,7 @@ public final class Finding {
 		}
 
 		String line() {
-			return this.key.isEmpty() ? this.reason
-					: this.key.entrySet().stream().map(Object::toString).collect(Collectors.joining(", ")) + ": "
-							+ this.reason;
+			return this.key.isEmpty() ? this.reason : showKey(this.key) + ": " + this.reason;
 		}
 
 	}
