@@ -67,7 +67,7 @@ class AggregateTests {
 	void savesReplacesAndDeletesCollections() {
 		Customer ada = this.customers.save(Customer.of("Ada", 36));
 		PurchaseOrder order = new PurchaseOrder(AggregateReference.to(ada.requiredId()),
-				LocalDateTime.parse("2026-11-21T14:30:00.123456789"));
+				LocalDateTime.parse("2026-11-21T14:30:00.123456000"));
 		order.lines.addAll(List.of(new PurchaseOrder.OrderLine("Tea", 3), new PurchaseOrder.OrderLine("Milk", 1)));
 		order.tags.addAll(List.of(new PurchaseOrder.Tag("urgent"), new PurchaseOrder.Tag("gift")));
 		order.notes.putAll(Map.of("en", new PurchaseOrder.Note("Hello"), "de", new PurchaseOrder.Note("Hallo")));

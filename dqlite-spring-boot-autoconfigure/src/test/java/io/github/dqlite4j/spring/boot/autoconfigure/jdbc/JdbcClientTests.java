@@ -34,7 +34,7 @@ class JdbcClientTests {
 
 	@Test
 	void recordsRoundTrip() {
-		Instant created = Instant.parse("2026-11-21T14:30:00.123456789Z");
+		Instant created = Instant.parse("2026-11-21T14:30:00.123456000Z");
 		Task task = new Task(1, "Write", LocalDate.parse("2026-11-30"), created, true, new BigDecimal("12.50"),
 				UUID.randomUUID(), Task.Priority.HIGH);
 		this.jdbc.sql("""

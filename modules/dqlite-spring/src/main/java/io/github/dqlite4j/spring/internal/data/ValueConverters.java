@@ -22,9 +22,9 @@ import org.springframework.data.jdbc.core.mapping.JdbcValue;
 
 /**
  * Converters between property types and the driver's types. The driver stores dates and
- * times as they are. By default Spring Data would convert most of them to timestamps in
- * the JVM's time zone, and the column would contain other values than those written by
- * JPA.
+ * times by the rule of their column. By default Spring Data would convert most of them to
+ * timestamps in the JVM's time zone, so an older column would get other values than it
+ * has.
  */
 public final class ValueConverters {
 
