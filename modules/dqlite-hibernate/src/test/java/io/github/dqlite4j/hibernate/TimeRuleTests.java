@@ -14,6 +14,7 @@ import java.util.TimeZone;
 import java.util.stream.Collectors;
 
 import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
 import jakarta.persistence.Version;
 import org.hibernate.JDBCException;
@@ -37,6 +38,7 @@ import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests what attributes store in new columns of times and in older ones, and that they
@@ -160,6 +162,32 @@ class TimeRuleTests {
 	}
 
 	@Test
+	void temporaryTableOfHibernateFollowsItsDatabase(TestDatabase database) throws SQLException {
+		database.execute(OLDER + "create table Call (id bigint primary key, made timestamp(9))");
+		database.execute("insert into Call values (-1, '2024-06-01 12:00')");
+		database.execute("create sequence Call_SEQ increment by 50");
+		Map<String, Object> settings = Map.of("hibernate.jdbc.time_zone", "UTC");
+		SessionFactory factory = database.build("none", settings, Call.class);
+		insertCalls(factory);
+		Table.Column made = new Table.Column("Call", "made", "timestamp(9)", List.of(), null);
+		database.execute("alter table Call " + new TimeConversion(ZoneId.systemDefault(), ZoneId.of("UTC")).action(made,
+				new Use(Attribute.LOCAL, false)));
+		assertThatThrownBy(() -> insertCalls(factory)).hasStackTraceContaining("open a new connection");
+		insertCalls(database.build("none", settings, Call.class));
+		assertThat(database.query("select made from Call")).hasSize(4).containsOnly("2024-06-01 10:00:00");
+	}
+
+	/**
+	 * Hibernate collects the rows in a temporary table, to give them IDs from its pool.
+	 */
+	private static void insertCalls(SessionFactory factory) {
+		factory.inTransaction(
+				(session) -> session.createMutationQuery("insert into Call (made) select :made from Call")
+					.setParameter("made", NOON)
+					.executeUpdate());
+	}
+
+	@Test
 	void generatedTimesAreThoseOfTheirRow(TestDatabase database) {
 		database.execute("create table Stamped (id int primary key, made timestamp, version timestamp)");
 		SessionFactory factory = database.build("none", Map.of(), Stamped.class);
@@ -260,6 +288,17 @@ class TimeRuleTests {
 		public String toString() {
 			return this.plain + " " + this.stamp + " " + this.exact + " " + this.daily + " " + this.zoned;
 		}
+
+	}
+
+	@Entity(name = "Call")
+	static class Call {
+
+		@Id
+		@GeneratedValue
+		long id;
+
+		@Nullable LocalDateTime made;
 
 	}
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static io.github.dqlite4j.versions.TestNode.query;
 import static io.github.dqlite4j.versions.TestNode.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests that a time keeps its meaning in branches and merges: it is either converted, or
@@ -43,6 +44,10 @@ class TimeMergeTests {
 			.containsOnlyOnce("stored form")
 			.contains("made /* stored form */");
 		assertThat(query(connection, "SELECT made::text FROM t AS OF 'v1'")).containsExactly("2024-06-01 12:00:00");
+		assertThatThrownBy(() -> run(connection, "INSERT INTO t (id, made) SELECT 9, made FROM t AS OF 'v1'"))
+			.hasMessageContaining("could shift them");
+		run(connection, "INSERT INTO t (id, made) SELECT 9, max(date) FROM dolt_log",
+				"INSERT INTO t (id, made) SELECT 10, date FROM dolt_log LIMIT 1");
 	}
 
 	@Test

@@ -154,7 +154,8 @@ class ApplicationTests {
 	}
 
 	/**
-	 * The local time does not exist in the zone, and that of the instant exists twice.
+	 * The local time does not exist in the zone, and that of the instant exists twice. A
+	 * column without a zone gives back the first of these instants.
 	 */
 	@Test
 	void allTypesComeBackUnchanged() {
@@ -164,10 +165,10 @@ class ApplicationTests {
 				0.1, new BigDecimal("12345678.1200"), 'ä', "text 😀", new byte[] { 0, -1 },
 				ByteBuffer.wrap(new byte[] { 7 }), new UUID(1, 2), DayOfWeek.MONDAY, LocalDate.of(2026, 3, 29),
 				LocalTime.of(2, 30, 0, 1000), OffsetTime.parse("14:30+01:00"),
-				LocalDateTime.parse("2026-03-29T02:30:00.000001"), new Date(1_700_000_000_123L), instant, instant,
-				instant.atOffset(ZoneOffset.UTC), instant.atZone(ZoneOffset.UTC), Year.of(2026), YearMonth.of(2026, 11),
-				MonthDay.of(11, 21), new Timestamp(1_700_000_000_123L), java.sql.Date.valueOf("2026-11-21"),
-				java.sql.Time.valueOf("14:30:00"));
+				LocalDateTime.parse("2026-03-29T02:30:00.000001"), new Date(1_700_000_000_123L), instant,
+				instant.minusSeconds(3600), instant.atOffset(ZoneOffset.UTC), instant.atZone(ZoneOffset.UTC),
+				Year.of(2026), YearMonth.of(2026, 11), MonthDay.of(11, 21), new Timestamp(1_700_000_000_123L),
+				java.sql.Date.valueOf("2026-11-21"), java.sql.Time.valueOf("14:30:00"));
 		Sample empty = new Sample(null, false, null, null, null, null, null, null, null, null, null, null, null, null,
 				null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 		await(Flux.concat(this.template.insert(empty), this.template.insert(full).flatMap(this.template::update)));

@@ -175,6 +175,18 @@ class DataCheckTests {
 	}
 
 	@Test
+	void roundsNanosecondsOnlyInANewColumnOfTimes() throws SQLException {
+		write("""
+				create table t (made /* stored form */ timestamp(9), older timestamp(9));
+				insert into t values ('2024-03-01 08:00:00.123456789', '2024-03-01 08:00:00.123456789');
+				""");
+		assertThat(summary()).containsExactly("made spelling 1");
+		Tool.run("sql", "--url", this.url, "-c", String.join("\n", repairs())).ok();
+		assertThat(stored("select * from t"))
+			.containsExactly("2024-03-01 08:00:00.123457000|2024-03-01 08:00:00.123456789");
+	}
+
+	@Test
 	void listsStringsInDoubleQuotesOfViews() throws SQLException {
 		write("""
 				create table t ("a" text, b text);

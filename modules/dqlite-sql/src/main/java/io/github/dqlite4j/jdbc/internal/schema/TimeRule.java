@@ -52,11 +52,19 @@ public enum TimeRule {
 	public static TimeRule of(Table table) {
 		TimeRule rule = NONE;
 		for (Table.Column column : table.columns()) {
-			if (column.type().kind().isTemporal() && !column.name().endsWith("commit_date")) {
+			if (column.type().kind().isTemporal() && !isOfCommit(column)) {
 				rule = rule.and(of(column.type()));
 			}
 		}
 		return (rule != NONE && SystemTables.isDefinedBy(table.sql())) ? NONE : rule;
+	}
+
+	/**
+	 * Return whether a column has the instant of a commit, as versions show it beside the
+	 * columns of a table.
+	 */
+	public static boolean isOfCommit(Table.Column column) {
+		return column.table().matches("dqlite_version|(?i)(dolt|vc)_.*") && column.name().matches("(.*commit_)?date");
 	}
 
 	/**

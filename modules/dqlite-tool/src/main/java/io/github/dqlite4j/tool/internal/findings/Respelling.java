@@ -11,8 +11,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SpellingUses;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
+import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
@@ -35,12 +37,20 @@ public sealed interface Respelling {
 		int scale = column.type().scale();
 		return switch (column.type().kind()) {
 			case DATE, TIME, TIMESTAMP, INSTANT, BOOLEAN, UUID ->
-				new OfText(column.type().kind(), uses.needsOneSpelling(column.name()));
+				new OfText(column.type().kind(), uses.needsOneSpelling(column.name()), digitsOfSecond(column.type()));
 			case DECIMAL -> (scale < 0 || column.type().isTrimmed()) ? null
 					: column.type().keepsText() ? new OfDigits(scale) : new OfDouble(scale);
 			case BYTEA -> new OfBytes();
 			default -> null;
 		};
+	}
+
+	/**
+	 * Verbatim SQL and earlier drivers store nanoseconds in a column with the mark too,
+	 * where no parameter finds them.
+	 */
+	private static int digitsOfSecond(SqlType type) {
+		return (type.form() == StoredForm.TIME && type.kind() != Kind.TIME) ? StoredValues.MICROSECONDS : -1;
 	}
 
 	/**
@@ -82,8 +92,9 @@ public sealed interface Respelling {
 	 *
 	 * @param kind the type of the column
 	 * @param exact whether a key or a CHECK takes even that for another value
+	 * @param digits those to which a time is rounded, or -1
 	 */
-	record OfText(Kind kind, boolean exact) implements Respelling {
+	record OfText(Kind kind, boolean exact, int digits) implements Respelling {
 
 		/**
 		 * Nine digits and no offset are a local time, also in a column of instants.
@@ -100,7 +111,7 @@ public sealed interface Respelling {
 				return null;
 			}
 			boolean local = this.kind == Kind.INSTANT && LOCAL.matcher(text).matches();
-			Object converted = Conversions.convert(text, local ? "wall" : type(), -1, null);
+			Object converted = Conversions.convert(text, local ? "wall" : type(), this.digits, null);
 			return (this.exact ? text.equals(converted) : String.valueOf(converted).startsWith(text)) ? null
 					: converted;
 		}
@@ -109,7 +120,7 @@ public sealed interface Respelling {
 		public String replacementSql(String column) {
 			String type = (this.kind != Kind.INSTANT) ? Quoting.literal(type())
 					: "iif(substr(" + column + ", 20) GLOB '." + "[0-9]".repeat(9) + "', 'wall', 'instant')";
-			return "dqlite_convert(" + column + ", " + type + ", -1, NULL)";
+			return "dqlite_convert(" + column + ", " + type + ", " + this.digits + ", NULL)";
 		}
 
 		@Override

@@ -1,10 +1,12 @@
 package io.github.dqlite4j.jdbc.internal.translation.model;
 
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
@@ -50,6 +52,26 @@ public final class TimeRules {
 		if (number > 0 && number <= this.parameters.length) {
 			this.parameters[number - 1] = this.parameters[number - 1].and(TimeRule.of(column.type()));
 		}
+	}
+
+	/**
+	 * Refuse to copy local times between columns with different rules, where Hibernate
+	 * would read them shifted.
+	 */
+	public static void requireSameRule(Value value, Table.Column target) throws SQLException {
+		Table.Column source = value.column();
+		if (source != null && holdsLocalTimes(source) && holdsLocalTimes(target)
+				&& TimeRule.of(source.type()) != TimeRule.of(target.type())) {
+			throw new SQLException("Only one of " + source.fullName() + " and " + target.fullName()
+					+ " holds its times as PostgreSQL does, so a copy could shift them. Run 'dqlite convert', or cast the "
+					+ "value if it needs no shift. For a temporary table from before a conversion, open a new connection",
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+		}
+	}
+
+	private static boolean holdsLocalTimes(Table.Column column) {
+		return (column.type().kind() == Kind.TIMESTAMP || column.type().kind() == Kind.TIME)
+				&& !TimeRule.isOfCommit(column);
 	}
 
 	/**

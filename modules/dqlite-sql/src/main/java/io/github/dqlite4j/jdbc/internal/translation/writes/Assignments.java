@@ -34,6 +34,7 @@ import io.github.dqlite4j.jdbc.internal.translation.arrays.ArrayValues;
 import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
+import io.github.dqlite4j.jdbc.internal.translation.model.TimeRules;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
@@ -111,6 +112,7 @@ public final class Assignments {
 			return DecimalSql.loose(this.context, value);
 		}
 		this.context.timeRules().note(value, column);
+		TimeRules.requireSameRule(value, column);
 		if (value.known() != null && PaddedTexts.isPadded(column)) {
 			notePadding(column, value.known().literal());
 		}
