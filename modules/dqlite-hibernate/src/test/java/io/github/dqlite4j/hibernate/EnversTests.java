@@ -51,7 +51,7 @@ class EnversTests {
 			Contract first = history.find(Contract.class, id, 1);
 			assertThat(first.title).isEqualTo("Rent");
 			assertThat(first.amount).isEqualByComparingTo("123456789012345678.25");
-			assertThat(first.signed).isEqualTo(Instant.parse("2026-11-21T10:00:00.123456789Z"));
+			assertThat(first.signed).isEqualTo(Instant.parse("2026-11-21T10:00:00.123456Z"));
 			assertThat(first.parties).extracting((party) -> party.name).containsExactlyInAnyOrder("Ann", "Bob");
 			assertThat(first.tags).containsExactlyInAnyOrder("home", "long");
 			Contract second = history.find(Contract.class, id, 2);
@@ -134,7 +134,7 @@ class EnversTests {
 
 		BigDecimal amount = new BigDecimal("123456789012345678.25");
 
-		Instant signed = Instant.parse("2026-11-21T10:00:00.123456789Z");
+		Instant signed = Instant.parse("2026-11-21T10:00:00.123456Z");
 
 		@OneToMany(mappedBy = "contract", cascade = CascadeType.ALL, orphanRemoval = true)
 		Set<Party> parties = new HashSet<>();

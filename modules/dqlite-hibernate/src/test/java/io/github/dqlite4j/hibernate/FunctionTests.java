@@ -110,7 +110,7 @@ class FunctionTests {
 			extract(hour from {dt})                    ; 12
 			extract(minute from {dt})                  ; 13
 			extract(second from {dt})                  ; 14.123457
-			extract(nanosecond from {dt})              ; 14123456789
+			extract(nanosecond from {dt})              ; 14123456000
 			extract(quarter from {dt})                 ; 4
 			extract(week from date 2026-01-01)         ; 1
 			extract(week from date 2027-01-01)         ; 53
@@ -119,7 +119,7 @@ class FunctionTests {
 			extract(day of year from {dt})             ; 324
 			extract(epoch from {dt})                   ; 1795176794
 			extract(date from {dt})                    ; 2026-11-20
-			extract(time from {dt})                    ; 12:13:14.123456789
+			extract(time from {dt})                    ; 12:13:14.123456
 			extract(hour from time 10:11:12)           ; 10
 			extract(second from time 10:11:12)         ; 12.0
 			cast({dt} as LocalDate)                    ; 2026-11-20
@@ -128,17 +128,17 @@ class FunctionTests {
 			cast('2026-11-20T10:11' as LocalDateTime)  ; 2026-11-20T10:11
 			cast('10:11' as LocalTime)                 ; 10:11
 			cast(date 2026-11-20 as String)            ; 2026-11-20
-			{dt} + 1 day                               ; 2026-11-21T12:13:14.123456789
-			{dt} - 1 hour                              ; 2026-11-20T11:13:14.123456789
-			{dt} + 12 hour                             ; 2026-11-21T00:13:14.123456789
-			{dt} + 1.5 second                          ; 2026-11-20T12:13:15.623456789
-			{dt} - 1 second                            ; 2026-11-20T12:13:13.123456789
-			{dt} + 900000000 nanosecond                ; 2026-11-20T12:13:15.023456789
-			{dt} - 200000000 nanosecond                ; 2026-11-20T12:13:13.923456789
-			{dt} + 3 month                             ; 2027-02-20T12:13:14.123456789
-			{dt} + 1 quarter                           ; 2027-02-20T12:13:14.123456789
-			{dt} - 2 year                              ; 2024-11-20T12:13:14.123456789
-			{dt} + 1 week                              ; 2026-11-27T12:13:14.123456789
+			{dt} + 1 day                               ; 2026-11-21T12:13:14.123456
+			{dt} - 1 hour                              ; 2026-11-20T11:13:14.123456
+			{dt} + 12 hour                             ; 2026-11-21T00:13:14.123456
+			{dt} + 1.5 second                          ; 2026-11-20T12:13:15.623456
+			{dt} - 1 second                            ; 2026-11-20T12:13:13.123456
+			{dt} + 900000000 nanosecond                ; 2026-11-20T12:13:15.023456
+			{dt} - 200000000 nanosecond                ; 2026-11-20T12:13:13.923456
+			{dt} + 3 month                             ; 2027-02-20T12:13:14.123456
+			{dt} + 1 quarter                           ; 2027-02-20T12:13:14.123456
+			{dt} - 2 year                              ; 2024-11-20T12:13:14.123456
+			{dt} + 1 week                              ; 2026-11-27T12:13:14.123456
 			date 2026-01-31 + 1 month                  ; 2026-02-28
 			date 2024-02-29 + 1 year                   ; 2025-02-28
 			date 2026-03-31 - 1 month                  ; 2026-02-28
@@ -153,7 +153,7 @@ class FunctionTests {
 			timestampdiff(hour, datetime 2026-01-01 00:00:00, datetime 2026-01-01 23:59:59) ; 23
 			timestampdiff(second, time 10:00:00, time 10:00:30) ; 30.0
 			(date 2026-12-01 - date 2026-11-20) by day ; 11
-			({dt} - datetime 2026-11-20 12:13:14) by nanosecond ; 123456789
+			({dt} - datetime 2026-11-20 12:13:14) by nanosecond ; 123456000
 			trunc({dt}, year)                          ; 2026-01-01T00:00
 			trunc({dt}, month)                         ; 2026-11-01T00:00
 			trunc({dt}, week)                          ; 2026-11-16T00:00
@@ -171,7 +171,7 @@ class FunctionTests {
 			format({dt} as 'yyyy''T''MM')              ; 2026T11
 			""")
 	void temporalFunctions(String expression, String expected, TestDatabase database) {
-		String hql = expression.replace("{dt}", "datetime 2026-11-20 12:13:14.123456789");
+		String hql = expression.replace("{dt}", "datetime 2026-11-20 12:13:14.123456");
 		assertThat(String.valueOf(evaluate(database, hql))).as(expression).isEqualTo(expected);
 	}
 

@@ -181,10 +181,9 @@ class TimeRuleTests {
 	 * Hibernate collects the rows in a temporary table, to give them IDs from its pool.
 	 */
 	private static void insertCalls(SessionFactory factory) {
-		factory.inTransaction(
-				(session) -> session.createMutationQuery("insert into Call (made) select :made from Call")
-					.setParameter("made", NOON)
-					.executeUpdate());
+		factory.inTransaction((session) -> session.createMutationQuery("insert into Call (made) select :made from Call")
+			.setParameter("made", NOON)
+			.executeUpdate());
 	}
 
 	@Test
