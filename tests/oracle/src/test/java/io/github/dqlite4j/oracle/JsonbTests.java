@@ -106,6 +106,26 @@ class JsonbTests {
 		assertThat(outcomes).containsExactlyInAnyOrder("1", "!23505");
 	}
 
+	@Test
+	void collationHasOneOrderOnBothNodes() throws SQLException {
+		List<String> texts = Stream
+			.generate(() -> Stream.generate(() -> oneOf("1", "0", "0", ".", ".", "\"", "\\", ",", "\uFFFD", "😀"))
+				.limit(random.nextInt(7))
+				.collect(Collectors.joining()))
+			.limit(ROUNDS)
+			.toList();
+		Set<List<String>> orders = new HashSet<>();
+		for (Connection connection : databases.ours()) {
+			Sql.execute(connection, "create table sorted (id int, doc text)");
+			for (int i = 0; i < texts.size(); i++) {
+				column(connection, "insert into sorted values (?, ?) returning id", i, texts.get(i));
+			}
+			orders
+				.add(column(connection, "/* verbatim */ select id from sorted order by doc collate dqlite_jsonb, id"));
+		}
+		assertThat(orders).singleElement().matches((order) -> order.size() == texts.size());
+	}
+
 	private static List<String> agree(String query, Object... parameters) {
 		List<List<String>> answers = databases.all().stream().map((connection) -> {
 			try {

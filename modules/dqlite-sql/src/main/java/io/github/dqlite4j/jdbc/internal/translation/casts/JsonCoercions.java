@@ -42,14 +42,10 @@ final class JsonCoercions {
 	 * Return the SQL that stores a value that the driver does not have in hand.
 	 */
 	static String stored(Context context, Value given, SqlType type, String name) throws SQLException {
-		boolean hasForm = given.type().form() == StoredForm.JSONB;
 		if (type.form() == StoredForm.JSONB) {
-			return hasForm ? given.sql() : JsonbTexts.of(given.sql(), type.copied() ? null : name);
+			return hasForm(given) ? given.sql() : JsonbTexts.of(given.sql(), type.copied() ? null : name);
 		}
-		// a key of an older column compares the texts as they were written
-		Value operand = (hasForm && type.isJsonb()) ? given.inner() : null;
-		String sql = (operand != null) ? "(" + Coercions.stored(context, operand, AS_WRITTEN, Coercions.CAST) + ")"
-				: (type.isJsonb() ? given : JsonbTexts.printed(context, given)).sql();
+		String sql = type.isJsonb() ? asWritten(context, given) : JsonbTexts.printed(context, given).sql();
 		// a column is read without a look at its keys
 		boolean isUnique = given.is(Kind.JSON) && (given.type().isJsonb() || given.column() != null);
 		if (!isUnique && !type.isJsonb() && !type.copied() && !name.equals(Coercions.CAST)) {
@@ -57,6 +53,23 @@ final class JsonCoercions {
 		}
 		return Coercions.checked(context, sql, "json", (type.keepsText() || type.copied()) ? -1 : numberCheck(given),
 				type.copied() ? null : name);
+	}
+
+	private static boolean hasForm(Value value) {
+		return value.type().form() == StoredForm.JSONB;
+	}
+
+	/**
+	 * Undo the form that a cast has given, for an older column. A key that it may have
+	 * compares the texts as they were written.
+	 */
+	private static String asWritten(Context context, Value given) throws SQLException {
+		Value operand = hasForm(given) ? given.inner() : null;
+		if (operand == null) {
+			return given.sql();
+		}
+		String sql = Coercions.stored(context, operand, AS_WRITTEN, Coercions.CAST);
+		return (operand.known() != null) ? "(" + sql + ")" : JsonbTexts.withUniqueKeys(context, sql, null);
 	}
 
 	/**

@@ -26,8 +26,9 @@ final class JsonRewriter {
 	/**
 	 * Write an operator as a call, or as the steps of its path.
 	 */
-	static String of(DialectExpression.JsonOperation operation, String left, String right) throws SQLException {
+	static String of(DialectExpression.JsonOperation operation, String left, String written) throws SQLException {
 		String operator = operation.operator();
+		String right = operator.startsWith("#") ? withoutCast(operation.right(), written) : written;
 		if (operator.contains("@")) {
 			return "(jsonb_contains(" + (operator.equals("@>") ? left + ", " + right : right + ", " + left) + "))";
 		}
@@ -50,6 +51,15 @@ final class JsonRewriter {
 			Limits.requireProportion(sql.length(), operation.place().sql());
 		}
 		return "(" + sql + ")";
+	}
+
+	/**
+	 * A dump writes a literal path as <code>'{a,b}'::text[]</code>.
+	 */
+	private static String withoutCast(Expression path, String written) {
+		return (path.bare() instanceof DialectExpression.Typed cast
+				&& cast.operand() instanceof Expression.Literal literal
+				&& cast.type().place().text().matches("(?i)text\\s*+\\[\\s*+]")) ? literal.place().text() : written;
 	}
 
 	private static String withPath(String operator, String document, String path) throws SQLException {

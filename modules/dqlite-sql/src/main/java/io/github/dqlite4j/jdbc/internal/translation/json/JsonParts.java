@@ -58,13 +58,20 @@ public final class JsonParts {
 		boolean findsScalar = context.isQueryOrWrite() && findsScalar(step, document, key);
 		String part = findsScalar ? orScalar(document, key) : container(document) + " -> " + key.sql();
 		String string = findsScalar ? part + " ->> '$'" : plain;
-		// the concatenation drops SQLite's mark of JSON, so another document quotes it
-		String number = context.isQueryOrWrite() ? part + " || ''" : part;
 		Table.Column column = source(context, document);
-		String text = (column == null && document.is(Kind.JSON) && context.target().hasForms()) ? asText(document, part)
-				: (column != null && hasText(context, document))
-						? ofColumn(context, column, document, key, part, string) : "CASE WHEN typeof(" + string
-								+ ") IN ('integer', 'real') THEN " + number + " ELSE " + string + " END";
+		String text;
+		if (column != null && hasText(context, document)) {
+			text = ofColumn(context, column, document, key, part, string);
+		}
+		else if (column == null && document.is(Kind.JSON) && context.target().hasForms()) {
+			text = asText(document, part);
+		}
+		else {
+			// the concatenation drops SQLite's mark of JSON, so another document quotes
+			// it
+			text = "CASE WHEN typeof(%1$s) IN ('integer', 'real') THEN %2$s ELSE %1$s END".formatted(string,
+					context.isQueryOrWrite() ? part + " || ''" : part);
+		}
 		return context.hasPostgresRules()
 				? Value.of(text, SqlType.of(Kind.TEXT), Form.JSON_PART).around(Value.of(plain, Kind.UNKNOWN))
 				: Value.of(plain, SqlType.UNKNOWN, Form.JSON_PART).around(Value.of(text, Kind.TEXT));

@@ -13,12 +13,12 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 
 /**
  * The values that a function of SQLite puts into a document. It quotes a text unless that
- * is marked as JSON, so a {@linkplain BareNumbers bare number} is converted first. On the
- * development node, a conversion drops the mark. So each branch of a choice is treated by
- * itself, and none is written twice.
+ * is marked as JSON, which a column or a subquery is not. Each branch of a choice is
+ * treated by itself, because the others may be no documents.
  * <p>
  * {@code json_array(coalesce(doc -> 'a', doc))} becomes
- * {@code json_array(coalesce(json(doc -> 'a'), dqlite_convert(doc, …)))}.
+ * {@code json_array(coalesce(json(doc -> 'a'), json(doc)))}. The stored query of a view
+ * only does that for {@linkplain BareNumbers bare numbers}.
  */
 public final class NestedDocuments {
 
