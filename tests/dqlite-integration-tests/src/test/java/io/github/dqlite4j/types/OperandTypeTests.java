@@ -153,18 +153,6 @@ class OperandTypeTests {
 		assertThat(run("rows", "select cast(' 1.5e1' as double precision) = 15")).isEqualTo("true");
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "create table d (made timestamp, qty int, check (%s))",
-			"create table d (made timestamp, qty int, g boolean generated always as (%s) stored)",
-			"create index d on t (id) where %s",
-			"create trigger d after insert on t begin delete from t where %s; end" })
-	void aStoredDivisionWarns(String definition) throws SQLException {
-		run("rows", definition.formatted("made > '2026-01-01' and floor(qty / 2) > 1"));
-		assertThat(warnings()).isEmpty();
-		run("rows", definition.formatted("floor(qty) / 2 > 1"));
-		assertThat(warnings()).isNotEmpty();
-	}
-
 	@Test
 	void translatedDefinitionsDoNotWarnWhenTheirTableIsRebuilt() throws SQLException {
 		for (String sql : List

@@ -36,7 +36,8 @@ public final class CatalogColumns {
 			+ """
 					, stored as materialized (
 						select o.name as table_name, o.schema as schema, o.kind as kind, x.cid as cid, x.name as name, <type> as type,
-							x.dflt_value as default_value, x.pk as pk, x.hidden as hidden, x."notnull" as not_null,
+							iif(x.dflt_value glob '/[*] means *', substr(x.dflt_value, 10, instr(x.dflt_value, ' */ ') - 10), x.dflt_value) as default_value,
+							 x.pk as pk, x.hidden as hidden, x."notnull" as not_null,
 							upper(x.type) = 'INTEGER' and x.pk > 0 and not exists (
 								select 1 from pragma_index_list(o.name, o.schema) i where i.origin = 'pk') as is_rowid,
 							instr(x.type, '(') as open

@@ -296,7 +296,9 @@ final class Translations {
 	String ofPart(TableDefinition part, Table table, Deadline deadline) throws SQLException {
 		SqlStatement written = new SqlStatement(part.place().text(), StatementKind.DEFINITION, List.of("ALTER"), null,
 				0, Set.of());
-		return accept(translator(catalog(deadline)).translate(written, part, table), written, -1).statement().sql();
+		return accept(translator(catalog(deadline), written, deadline).translate(written, part, table), written, -1)
+			.statement()
+			.sql();
 	}
 
 	private void refresh(Deadline deadline) throws SQLException {
@@ -321,6 +323,15 @@ final class Translations {
 				&& this.rowLocks == RowLocks.areOffered(this.sessions.cluster());
 	}
 
+	/**
+	 * What a table keeps must also run on every later leader.
+	 */
+	private Translator translator(Catalog catalog, SqlStatement statement, Deadline deadline) throws SQLException {
+		Translator translator = translator(catalog);
+		return (this.forms && Translator.isStored(statement) && !this.executor.allHaveForms(deadline))
+				? new Translator(catalog, translator.target().withForms(false)) : translator;
+	}
+
 	private Translator translator(Catalog catalog) {
 		return new Translator(catalog,
 				Target.ofStatements(this.functions)
@@ -334,7 +345,7 @@ final class Translations {
 		Reading catalog = new Reading(this.tables, deadline);
 		SqlStatement answered = this.schemas.withCatalog(statement, deadline);
 		Translation translation = this.schemas.dateStyle()
-			.translate(translator(catalog), answered, arguments,
+			.translate(translator(catalog, answered, deadline), answered, arguments,
 					earlier.isEmpty() ? null : earlier.get(0).translation());
 		warnOfDefinitions(statement, catalog.found, deadline);
 		Translated translated = accept(translation, statement,

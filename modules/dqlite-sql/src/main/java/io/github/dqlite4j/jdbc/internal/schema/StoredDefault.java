@@ -3,9 +3,9 @@ package io.github.dqlite4j.jdbc.internal.schema;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A default value that SQLite lacks. The schema has an expression that any SQLite can
- * calculate, behind a comment with the original one. The driver uses the original,
- * because only it knows the time zone of the application.
+ * A default that is stored in another form than it was written. The schema has an
+ * expression for the engine, behind a comment with the original one. The driver adds the
+ * original to each INSERT, and shows it.
  */
 public final class StoredDefault {
 
@@ -19,7 +19,7 @@ public final class StoredDefault {
 	/**
 	 * Return what follows DEFAULT in the schema.
 	 * @param original an expression without a comment or a user's text
-	 * @param portable the same in the functions of SQLite
+	 * @param portable the same for the engine
 	 */
 	public static String of(String original, String portable) {
 		return START + original + END + portable + ")";

@@ -1,11 +1,9 @@
 package io.github.dqlite4j.jdbc.internal.schema;
 
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
-
 /**
- * The comments that tell why a generated column or a trigger rounds what it stores. For a
- * column with two digits, {@code a / 3} and {@code round(a / 3, 2)} are the same SQL, but
- * only the first may follow when the column gets four.
+ * The comments with which earlier drivers tell why a generated column or a trigger
+ * rounds. For a column with two digits, {@code a / 3} and {@code round(a / 3, 2)} are the
+ * same SQL, but only the first may follow when the column gets four.
  */
 public final class StoredRounding {
 
@@ -14,21 +12,6 @@ public final class StoredRounding {
 	private static final String AS_WRITTEN = "/* as written */ ";
 
 	private StoredRounding() {
-	}
-
-	/**
-	 * Return SQL with the comment behind its first parenthesis, where edits of the table
-	 * keep it.
-	 * @param written whether the application has asked for the rounding
-	 */
-	public static String marked(String sql, boolean written) {
-		return SqlTokens.all(sql)
-			.stream()
-			.filter((token) -> token.is('('))
-			.findFirst()
-			.map((open) -> sql.substring(0, open.end()) + (written ? AS_WRITTEN : BY_COLUMN)
-					+ sql.substring(open.end()))
-			.orElse(sql);
 	}
 
 	/**

@@ -12,11 +12,6 @@ import org.slf4j.LoggerFactory;
  */
 public enum Difference {
 
-	/** A rounded integer that is divided in a definition. */
-	STORED_DIVISION(
-			"In a CHECK, a generated column, an index or a trigger, this drops the fraction that a query keeps. "
-					+ "Cast an operand to double precision or to integer"),
-
 	APPROXIMATE("Roots, powers and logarithms of decimals have only 15 digits. Round the result, or use BigDecimal"),
 
 	DOUBLE_AS_TEXT(
@@ -41,14 +36,6 @@ public enum Difference {
 	ADDRESS_AS_BYTES(
 			"This older column stores an IP address as bytes, which keys, joins, functions and getString do not take for its text. Run dqlite convert, or ALTER COLUMN … TYPE with its type"),
 
-	ASCII_CLASS("Classes such as \\w and [[:alpha:]] know only ASCII. List other letters in brackets"),
-
-	STORED_CASE("A CHECK or a generated column can only change the case of ASCII letters. "
-			+ "A row that needs more is refused. Change the case in the statement"),
-
-	STORED_DIGITS("A CHECK, generated column or trigger calculates decimals with 15 digits. "
-			+ "A longer result is rounded or refused, although a column could hold it. Calculate such values in the statement"),
-
 	VERBATIM_DECIMAL(
 			"This verbatim statement takes a wide decimal for a text, so 9.5 can be greater than 100, and 1.0 differ from 1.00. "
 					+ "Write CAST(… AS NUMERIC) around the column, or let the driver translate the statement"),
@@ -66,10 +53,7 @@ public enum Difference {
 					+ "Let the driver translate the statement, or create the view again with /* verbatim */"),
 
 	RANGE_BOUNDS("The bounds of this frame may be calculated as doubles, so a row exactly on a bound can be missed. "
-			+ "Cast the sort key to a NUMERIC with at most six places, and write it in one window with a literal or parameter as the offset"),
-
-	STORED_ZONE("What a schema stores takes local times in UTC, and the JVM has another zone. "
-			+ "Use TIMESTAMP WITH TIME ZONE, or calculate in the statement");
+			+ "Cast the sort key to a NUMERIC with at most six places, and write it in one window with a literal or parameter as the offset");
 
 	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.differences");
 

@@ -270,12 +270,10 @@ final class ColumnActions {
 	 */
 	private static @Nullable String defaultFor(String type, ColumnDraft column, SchemaSession session)
 			throws SQLException {
-		Clause clause = column.clause(Kind.DEFAULT);
 		String value = column.defaultValue();
-		if (clause == null || value == null) {
+		if (value == null) {
 			return null;
 		}
-		value = Objects.requireNonNullElse(clause.stored().original(), value);
 		SqlType.Kind former = SqlType.declared(column.type()).kind();
 		SqlType.Kind next = SqlType.declared(type).kind();
 		if (former == SqlType.Kind.BOOLEAN && next == SqlType.Kind.TEXT) {

@@ -43,8 +43,7 @@ public final class OldDefinitions {
 		List<Definition> found = new ArrayList<>();
 		Map<Clause, String> names = ConstraintNames.of(table);
 		for (Clause clause : table.clauses()) {
-			if (clause.is(Kind.DEFAULT) && clause.node().expression() instanceof Expression.Literal
-					&& clause.stored().original() == null) {
+			if (clause.is(Kind.DEFAULT) && clause.node().expression() instanceof Expression.Literal) {
 				String column = clause.columns().getFirst();
 				found.add(new Definition("default of " + column, clause.expression(), clause.expression(),
 						"ALTER COLUMN " + Quoting.name(column) + " SET DEFAULT " + clause.expression(), null));

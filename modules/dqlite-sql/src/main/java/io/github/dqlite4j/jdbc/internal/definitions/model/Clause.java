@@ -146,8 +146,7 @@ public final class Clause {
 	}
 
 	/**
-	 * Return the expression of a CHECK, a generated column or a DEFAULT with its
-	 * original.
+	 * Return the expression of a CHECK or a generated column with its original.
 	 */
 	public StoredExpression stored() throws SQLException {
 		return StoredExpression.at(Objects.requireNonNull(this.node.expression()).place());

@@ -50,9 +50,7 @@ public final class Arithmetic {
 		boolean approximate = left.is(Kind.DOUBLE) || right.is(Kind.DOUBLE);
 		boolean declared = left.isDeclaredDouble() || right.isDeclaredDouble();
 		if (!declared && (isDecimalBeside(left, right) || isDecimalBeside(right, left))) {
-			boolean translated = left.isWide() || right.isWide()
-					|| context.isTrigger() && !left.is(Form.DIGITS) && !right.is(Form.DIGITS);
-			if (!translated && (left.column() != null && left.is(Kind.DECIMAL)
+			if (!left.isWide() && !right.isWide() && (left.column() != null && left.is(Kind.DECIMAL)
 					|| right.column() != null && right.is(Kind.DECIMAL))) {
 				context.findings()
 					.doubtIfLeftAsWritten(

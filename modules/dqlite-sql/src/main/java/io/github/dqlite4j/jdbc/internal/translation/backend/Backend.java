@@ -18,15 +18,15 @@ public sealed interface Backend permits BundledEngine, PlainSqlite {
 	 */
 	static Backend of(Target target, Slots slots) {
 		return switch (target.use()) {
-			case STATEMENT, INSERTED_DEFAULT -> new BundledEngine(slots, target.isQueryOrWrite());
+			case STATEMENT, INSERTED_DEFAULT -> new BundledEngine(slots, !target.isDefinition());
 			case OTHER_ENGINE -> new PlainSqlite(slots, switch (target.part()) {
 				case NONE -> null;
 				case TRIGGER -> PlainSqlite.CLOCK;
 				default -> PlainSqlite.CLOCK_OF_ROWS;
 			}, true);
-			case SQLITE_TABLE, LITERAL_DEFAULT -> new PlainSqlite(slots, null, false);
+			case LITERAL_DEFAULT -> new PlainSqlite(slots, null, false);
 			case VIEW, DEFAULT, TRIGGER -> new PlainSqlite(slots, PlainSqlite.CLOCK, false);
-			case TABLE, INDEX -> new PlainSqlite(slots, PlainSqlite.CLOCK_OF_ROWS, false);
+			case INDEX, OLD_INDEX -> new PlainSqlite(slots, PlainSqlite.CLOCK_OF_ROWS, false);
 		};
 	}
 

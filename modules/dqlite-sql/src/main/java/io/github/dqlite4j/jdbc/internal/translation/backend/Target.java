@@ -1,30 +1,27 @@
 package io.github.dqlite4j.jdbc.internal.translation.backend;
 
 /**
- * What SQL is translated for: a statement on the bundled engine, a statement on another
- * engine, or a part of the schema. For example, {@code lower(name)} becomes
- * {@code dqlite_lower(name)} only in the first, because any SQLite must be able to read
- * the schema.
+ * What SQL is translated for. A statement runs on the bundled engine or on another one:
+ * {@code lower(name)} becomes {@code dqlite_lower(name)} only on the first. An expression
+ * that the schema keeps has the target of statements, and names its {@link Part}. The
+ * other uses are for plain SQL that any SQLite must be able to run.
  *
  * @param use where the SQL runs
- * @param keepsSqliteRules whether a trigger or index gets neither PostgreSQL's rules nor
- * guards. That is for SQL that must have the bytes of a stored view or index
  * @param unicodeOrder whether columns without a collation are sorted alphabetically too;
  * never for a part of the schema
  * @param rowLocks whether locks name their rows and keys; only for a statement
  * @param hasForms whether the leader has the {@code JavaFunctions}, and runs our
- * functions from a schema
+ * functions from a schema. For a definition, whether every member does
  * @param part the part of the schema that keeps the SQL, if it has the rules of a
  * statement
  */
-public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, boolean rowLocks, boolean hasForms,
-		Part part) {
+public record Target(Use use, boolean unicodeOrder, boolean rowLocks, boolean hasForms, Part part) {
 
 	/**
 	 * Create a target that sorts texts by code point.
 	 */
 	public Target(Use use) {
-		this(use, false, false, false, false, Part.NONE);
+		this(use, false, false, false, Part.NONE);
 	}
 
 	/**
@@ -36,32 +33,24 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	}
 
 	/**
-	 * Return this target for SQL that {@linkplain #keepsSqliteRules keeps the rules of
-	 * SQLite}.
-	 */
-	public Target withSqliteRules() {
-		return new Target(this.use, true, this.unicodeOrder, this.rowLocks, this.hasForms, this.part);
-	}
-
-	/**
 	 * Return this target with a value of the option {@code unicodeOrder}.
 	 */
 	public Target withUnicodeOrder(boolean option) {
-		return new Target(this.use, this.keepsSqliteRules, option, this.rowLocks, this.hasForms, this.part);
+		return new Target(this.use, option, this.rowLocks, this.hasForms, this.part);
 	}
 
 	/**
 	 * Return this target for a connection with or without row locks.
 	 */
 	public Target withRowLocks(boolean offered) {
-		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, offered, this.hasForms, this.part);
+		return new Target(this.use, this.unicodeOrder, offered, this.hasForms, this.part);
 	}
 
 	/**
 	 * Return this target for a leader that {@linkplain #hasForms has forms} or not.
 	 */
 	public Target withForms(boolean offered) {
-		return new Target(this.use, this.keepsSqliteRules, this.unicodeOrder, this.rowLocks, offered, this.part);
+		return new Target(this.use, this.unicodeOrder, this.rowLocks, offered, this.part);
 	}
 
 	/**
@@ -70,7 +59,7 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	 * SQL, which is refused if it needs a newer one.
 	 */
 	public Target in(Part holder) {
-		return new Target(this.use, false, false, false, this.use == Use.STATEMENT, holder);
+		return new Target(this.use, false, false, this.use == Use.STATEMENT, holder);
 	}
 
 	/**
@@ -82,57 +71,40 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	}
 
 	/**
-	 * Return whether the SQL is a part of DDL. Its text must then depend neither on
-	 * parameters nor on what rows may hold.
+	 * Return whether the SQL does not have the rules of statements. Its text must then
+	 * depend neither on parameters nor on what rows may hold, and keep its bytes.
 	 */
 	public boolean isDefinition() {
 		return this.use != Use.STATEMENT && this.use != Use.OTHER_ENGINE;
 	}
 
 	/**
-	 * Return whether PostgreSQL's rules apply to all expressions. In a table or index,
-	 * {@code StoredSql} decides that for each one.
+	 * Return whether PostgreSQL's rules apply to all expressions.
 	 */
 	public boolean hasPostgresRules() {
-		return isQueryOrWrite() || this.use == Use.LITERAL_DEFAULT;
+		return !isDefinition() || this.use == Use.LITERAL_DEFAULT;
 	}
 
 	/**
-	 * Return whether the engine calculates this stored SQL when a row is written.
-	 */
-	public boolean runsOnWrites() {
-		return this.use == Use.TABLE || this.use == Use.SQLITE_TABLE || this.use == Use.TRIGGER;
-	}
-
-	/**
-	 * Return whether this is a query or write of the application, or of a trigger.
-	 */
-	public boolean isQueryOrWrite() {
-		return !isDefinition() || isTrigger();
-	}
-
-	/**
-	 * Return whether stored SQL should refuse a row for which plain SQLite has no right
-	 * answer.
+	 * Return whether this is a part of the schema on another engine. It refuses a row for
+	 * which plain SQLite has no right answer.
 	 */
 	public boolean failsClosed() {
-		return runsOnWrites() && !this.keepsSqliteRules || this.use == Use.OTHER_ENGINE && this.part != Part.NONE;
+		return this.use == Use.OTHER_ENGINE && this.part != Part.NONE;
 	}
 
 	/**
-	 * Return whether stored SQL may decide which rows a table accepts: that which
-	 * {@link #failsClosed}, and a new index.
+	 * Return whether plain SQL may decide which rows a table accepts.
 	 */
 	public boolean decidesOnRows() {
-		return failsClosed() || this.use == Use.INDEX && !this.keepsSqliteRules;
+		return failsClosed() || this.use == Use.INDEX;
 	}
 
 	/**
 	 * Return whether this is an expression on one row, which can have no subquery.
 	 */
 	public boolean isInTable() {
-		return this.use == Use.TABLE || this.use == Use.SQLITE_TABLE
-				|| this.part != Part.NONE && this.part != Part.TRIGGER;
+		return this.part != Part.NONE && this.part != Part.TRIGGER;
 	}
 
 	public boolean isTrigger() {
@@ -144,7 +116,7 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 	 */
 	public boolean isStored() {
 		return switch (this.use) {
-			case VIEW, DEFAULT, TRIGGER, TABLE, INDEX -> true;
+			case VIEW, DEFAULT, TRIGGER, INDEX, OLD_INDEX -> true;
 			default -> this.part != Part.NONE;
 		};
 	}
@@ -157,7 +129,7 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 		/** None: it is in a statement. */
 		NONE,
 
-		CHECK, GENERATED_COLUMN, INDEX, TRIGGER;
+		CHECK, GENERATED_COLUMN, DEFAULT, INDEX, TRIGGER;
 
 		/**
 		 * Return whether its result is stored, so that it can use neither the clock nor
@@ -180,16 +152,20 @@ public record Target(Use use, boolean keepsSqliteRules, boolean unicodeOrder, bo
 		/** A query or write on a node that has only the functions of SQLite. */
 		OTHER_ENGINE,
 
-		VIEW, INDEX, TRIGGER,
+		/** The query that a view keeps for other programs. */
+		VIEW,
 
-		/** A CHECK or a generated column. */
-		TABLE,
+		/** An index that must do without our functions. */
+		INDEX,
+
+		/** The same for a query that looks for such an index, and needs no guards. */
+		OLD_INDEX,
 
 		/**
-		 * A CHECK or a generated column in the dialect of SQLite. Only its decimals and
-		 * literals are translated.
+		 * The query of a view that is written through triggers, or a trigger in verbatim
+		 * SQL. Only its wide decimals are translated.
 		 */
-		SQLITE_TABLE,
+		TRIGGER,
 
 		/** A calculated default as the schema keeps it for other programs. */
 		DEFAULT,

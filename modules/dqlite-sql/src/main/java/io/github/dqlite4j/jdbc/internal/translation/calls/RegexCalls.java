@@ -20,26 +20,29 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.text.Citexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.KnownText;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * Translates a function with a regular expression. {@code regexp_match(s, '^(.)')}
  * becomes {@code dqlite_regexp_match(s, ?1)}, with the {@link RegexProgram} as the
  * parameter.
  * <p>
- * Definitions and other engines get the plain SQL of {@link RegexSql}. So does a call
- * that an index has stored in this way, because the engine finds that index by its text.
+ * Other engines and the stored queries of views get the plain SQL of {@link RegexSql}. So
+ * does a call that an index has stored in this way, because the engine finds that index
+ * by its text.
  *
  * @param context the statement
  * @param call the call as it is written
  * @param arguments the text, the pattern and the others
  */
 public record RegexCalls(Context context, Expression.Call call, List<Value> arguments) {
+
+	private static final String ONLY_ASCII = "On this engine or in this pattern, a class of letters or blanks knows only ASCII";
 
 	/**
 	 * Return the condition for {@code ~} or SIMILAR TO.
@@ -49,7 +52,7 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 		String text = text(0);
 		Spelling plain = () -> RegexSql.matches(text, syntax().apply(literal(1)), flags.contains("i"));
 		if (!hasMatcher()) {
-			return withWarning(plain.sql());
+			return guarded(plain.sql());
 		}
 		return unlessIndexed(ifSupported(plain), () -> {
 			String test = "dqlite_regexp_like(" + marked(text) + ", " + program(flags, false, false) + ")";
@@ -80,11 +83,11 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 
 	String replace() throws SQLException {
 		if (!hasMatcher()) {
-			return withWarning(plainReplace());
+			return guarded(plainReplace());
 		}
 		String plain = ifSupported(this::plainReplace);
 		if (plain != null && !RegexSql.replacesByCharacter(literal(1)) && !RegexSql.hasAsciiClass(literal(1))) {
-			return withWarning(plain);
+			return guarded(plain);
 		}
 		return unlessIndexed(plain, this::compiledReplace);
 	}
@@ -116,8 +119,9 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 		if (plain == null) {
 			return compiled.sql();
 		}
-		String sql = this.context.indexes().hasPart(plain) ? null : ifSupported(compiled);
-		return (sql != null) ? sql : withWarning(plain);
+		String sql = (this.context.indexes().hasPart(plain) && !RegexSql.hasAsciiClass(literal(1))) ? null
+				: ifSupported(compiled);
+		return (sql != null) ? sql : guarded(plain);
 	}
 
 	private static @Nullable String ifSupported(Spelling spelling) throws SQLException {
@@ -129,11 +133,20 @@ public record RegexCalls(Context context, Expression.Call call, List<Value> argu
 		}
 	}
 
-	private String withWarning(String plain) throws SQLException {
-		if (RegexSql.hasAsciiClass(literal(1))) {
-			Difference.ASCII_CLASS.appliesTo(name());
+	/**
+	 * In plain SQL, a class such as {@code \w} knows only ASCII. So a statement fails for
+	 * any other text, and a unique index is refused.
+	 */
+	private String guarded(String plain) throws SQLException {
+		if (!RegexSql.hasAsciiClass(literal(1))) {
+			return plain;
 		}
-		return plain;
+		if (this.context.target().use() == Target.Use.INDEX) {
+			this.context.findings().doubt(ONLY_ASCII, this.call.place(), "list the letters in brackets");
+		}
+		return this.context.isDefinition() ? plain
+				: "iif(length(CAST(%1$s AS BLOB)) > length(%1$s), %2$s, %3$s)".formatted(text(0), this.context.backend()
+					.failure(SqlState.NOT_SUPPORTED, ONLY_ASCII + ". List the letters in brackets"), plain);
 	}
 
 	private Value array(String function, boolean captures) throws SQLException {

@@ -91,8 +91,7 @@ public final class Casts {
 			return true;
 		}
 		if (context.isDefinition()) {
-			return context.failsClosed() && !context.isRepeated() && (value.is(Kind.TEXT) && type.kind().isNumber()
-					|| value.is(Kind.DOUBLE) && type.kind() == Kind.INTEGER);
+			return false;
 		}
 		boolean ofSqlite = value.is(Kind.UNKNOWN) && !value.is(Form.UNTYPED);
 		return !ofSqlite && switch (type.kind()) {
@@ -215,7 +214,7 @@ public final class Casts {
 	 */
 	private static String truth(Context context, Value value, SqlType type) throws SQLException {
 		String stored = Coercions.stored(context, value, type, CAST);
-		boolean isStored = value.is(Kind.TEXT) && !context.isRepeated() && context.target().decidesOnRows();
+		boolean isStored = value.is(Kind.TEXT) && context.target().decidesOnRows();
 		if (!context.isForOtherEngine() && !isStored || value.known() != null || value.is(Kind.BOOLEAN)) {
 			return stored;
 		}

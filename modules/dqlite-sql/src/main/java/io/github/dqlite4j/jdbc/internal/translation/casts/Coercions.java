@@ -15,7 +15,6 @@ import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
-import io.github.dqlite4j.jdbc.internal.schema.StoredRounding;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -100,7 +99,7 @@ public final class Coercions {
 		}
 		return switch (type.kind()) {
 			case DECIMAL -> {
-				String number = marked(context, value, type, name, decimal(context, value, type, name));
+				String number = decimal(context, value, type, name);
 				number = type.isTrimmed() ? DecimalTexts.trimmed(number) : number;
 				yield (type.copied() && (value.type().copied() || value.is(Form.UNTYPED)))
 						? CopiedValues.ifNumber(value, number) : number;
@@ -175,20 +174,6 @@ public final class Coercions {
 		String storage = asText ? "text" : (type.scale() >= 0 || context.hasPostgresRules()) ? "exact" : "near";
 		return (asText && !context.backend().hasExactDecimals() && value.is(Form.DIGITS)) ? value.sql()
 				: DecimalSql.fit(context, value, type, storage, name).sql();
-	}
-
-	/**
-	 * Return the SQL of a stored calculation with its {@link StoredRounding}, if it
-	 * rounds.
-	 */
-	private static String marked(Context context, Value value, SqlType type, String name, String sql) {
-		if (!context.target().runsOnWrites() || name.equals(CAST) || type.scale() < 0) {
-			return sql;
-		}
-		Expression node = value.origin().node();
-		boolean written = node != null && node.bare() instanceof Expression.Call call && call.name().equals("ROUND");
-		boolean fits = value.is(Kind.INTEGER) || value.type().scale() >= 0 && value.type().scale() <= type.scale();
-		return (written || !fits) ? StoredRounding.marked(sql, written) : sql;
 	}
 
 	static String checked(Context context, String sql, String kind, int size, @Nullable String name) {

@@ -24,7 +24,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
@@ -173,10 +172,8 @@ public record SemanticDifferences(Context context) {
 	}
 
 	public void inOperation(Expression.Binary binary, Value left, Value right) {
-		Target target = this.context.target();
-		if (!target.keepsSqliteRules() && (target.runsOnWrites() || target.use() == Target.Use.INDEX)
-				&& dropsFraction(binary, left, right)) {
-			Difference.STORED_DIVISION.appliesTo("A division with floor, ceil, trunc, sign or nullif");
+		if (this.context.target().use() == Target.Use.INDEX && dropsFraction(binary, left, right)) {
+			differs("This division", binary.place(), "cast an operand to double precision or to integer");
 		}
 		boolean jsonText = Stream.of(left, right).anyMatch((value) -> String.valueOf(value.text()).startsWith("\""));
 		if ((left.is(Kind.JSON) || right.is(Kind.JSON))
@@ -271,7 +268,7 @@ public record SemanticDifferences(Context context) {
 	}
 
 	/**
-	 * A definition keeps {@code floor(qty) / 2} as it is, where the engine divides
+	 * A plain index keeps {@code floor(qty) / 2} as it is, where the engine divides
 	 * integers.
 	 */
 	private boolean dropsFraction(Expression.Binary binary, Value left, Value right) {

@@ -32,6 +32,7 @@ import io.github.dqlite4j.jdbc.internal.translation.json.JsonKeys;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.stored.DefaultSql;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 
@@ -102,10 +103,6 @@ public final class DdlTranslator {
 			return table(table, null, translates);
 		}
 		boolean creates = translates && words.get(0).equals("CREATE");
-		if (creates && words.contains("TRIGGER")
-				&& new DefinitionCheck(this.catalog).exists(StatementParser.read(sql).tree())) {
-			this.stored.repeat();
-		}
 		String named = creates ? Placeholders.numbered(sql, true) : sql;
 		String plain = creates ? new DependentObjects(this.catalog, this.stored).definition(named) : named;
 		return (plain.equals(named) && words.contains("VIEW")) ? TextCasts.replace(named) : plain;
@@ -145,7 +142,7 @@ public final class DdlTranslator {
 			Table.Column column = Objects.requireNonNull(table.column(declared.name()));
 			Expression value = declared.defaultValue();
 			if (value != null) {
-				text.put(value, this.stored.defaultValue(value, column));
+				text.put(value, new DefaultSql(this.stored, column).of(value));
 			}
 			for (Constraint clause : declared.constraints()) {
 				if (clause.kind() == Constraint.Kind.GENERATED) {

@@ -41,6 +41,7 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.IndexEntries;
 import io.github.dqlite4j.jdbc.internal.translation.queries.IndexedExpressions;
+import io.github.dqlite4j.jdbc.internal.translation.stored.PlainIndexSql;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -248,10 +249,10 @@ public final class IndexDefinition {
 	 * what they find in it.
 	 */
 	private String bySqliteRules(Expression part, boolean isCondition) throws SQLException {
-		this.stored.noteBooleanAsText(part, this.table);
 		String cast = (this.index.unique() || isCondition) ? null
 				: IndexedExpressions.ofCast(part, StoredSql.scope(this.table));
-		return (cast != null) ? cast : this.stored.ofIndex(part, this.table, this.index.unique(), isCondition);
+		return (cast != null) ? cast
+				: new PlainIndexSql(this.stored, this.table).of(part, this.index.unique(), isCondition);
 	}
 
 }

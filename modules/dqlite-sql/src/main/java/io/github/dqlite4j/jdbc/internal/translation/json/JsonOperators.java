@@ -71,7 +71,7 @@ public final class JsonOperators {
 			return null;
 		}
 		if (!context.isQueryOrWrite()) {
-			return context.failsClosed() ? withoutBlanks(context, operands) : null;
+			return null;
 		}
 		if (context.target().isInTable()) {
 			return withoutBlanks(context, operands);

@@ -63,8 +63,6 @@ public final class Context {
 
 	private boolean exact;
 
-	private boolean repeated;
-
 	private int depth;
 
 	private int addedColumns;
@@ -182,22 +180,11 @@ public final class Context {
 	}
 
 	public boolean isQueryOrWrite() {
-		return this.target.isQueryOrWrite();
+		return !isDefinition();
 	}
 
 	public boolean isTrigger() {
 		return this.target.isTrigger();
-	}
-
-	/**
-	 * Note that the text is a translation that was stored.
-	 */
-	public void repeat() {
-		this.repeated = true;
-	}
-
-	public boolean isRepeated() {
-		return this.repeated;
 	}
 
 	public boolean failsClosed() {

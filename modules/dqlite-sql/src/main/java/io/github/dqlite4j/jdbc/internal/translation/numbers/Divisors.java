@@ -22,7 +22,7 @@ public final class Divisors {
 	public static String checked(Context context, Value left, String operator, Value right, String sql)
 			throws SQLException {
 		Object literal = (right.known() != null && !right.is(Kind.TEXT)) ? right.known().literal() : null;
-		if (!"/%".contains(operator) || !context.checksOnNode() && !context.isForOtherEngine() && !context.failsClosed()
+		if (!"/%".contains(operator) || !context.checksOnNode() && !context.isForOtherEngine()
 				|| literal != null && Decimals.of(TypedText.plain(literal)).signum() != 0) {
 			return sql;
 		}

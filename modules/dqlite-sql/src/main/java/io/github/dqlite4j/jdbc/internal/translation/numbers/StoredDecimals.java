@@ -5,6 +5,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
@@ -20,25 +22,29 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Findings.Feature;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for wide decimals in a CHECK, generated column, index or trigger. Left as it
- * is written, {@code amount > 9} would compare texts, and be false for 10.
+ * The rules for wide decimals in plain SQL that the schema keeps: an index that must do
+ * without our functions, and the query of a view that is written through triggers. Left
+ * as it is written, {@code amount > 9} would compare texts, and be false for 10.
  * <p>
- * Stored SQL lacks the node's functions. It compares, chooses and copies all digits, but
- * calculates with doubles, and then refuses an operand that no double holds.
+ * It compares, chooses and copies all digits, but calculates with doubles. The view then
+ * refuses an operand that no double holds.
  */
 public final class StoredDecimals {
-
-	private static final int SCALE_OF_MONEY = 4;
 
 	private StoredDecimals() {
 	}
 
 	public static boolean apply(Context context, Value value) {
-		return value.isWide() && (context.target().runsOnWrites() || context.target().use() == Target.Use.INDEX);
+		return value.isWide() && switch (context.target().use()) {
+			case TRIGGER, INDEX, OLD_INDEX -> true;
+			default -> false;
+		};
+	}
+
+	private static boolean isInView(Context context) {
+		return context.target().use() == Target.Use.TRIGGER;
 	}
 
 	public static boolean occurIn(Expression expression, Table table) {
@@ -50,28 +56,19 @@ public final class StoredDecimals {
 	 */
 	static String number(Context context, Value value) {
 		context.findings().note(Feature.WIDE_DECIMAL);
-		if (context.target().runsOnWrites()) {
-			warn(context);
-		}
 		String name = (value.column() != null) ? " of " + value.column().fullName().replace("'", "") : "";
-		return !context.target().runsOnWrites() ? DecimalTexts.nearest(value.sql()) : DecimalTexts
+		return !isInView(context) ? DecimalTexts.nearest(value.sql()) : DecimalTexts
 			.number(value.sql(), context.backend()
 				.failure(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "A value" + name
 						+ " has more than the 15 digits with which a CHECK, generated column or trigger calculates: "
 						+ "round it, or calculate in the statement"));
 	}
 
-	private static void warn(Context context) {
-		Difference.STORED_DIGITS
-			.appliesTo((context.target().use() == Target.Use.TRIGGER) ? "A trigger" : "A CHECK or generated column");
-	}
-
 	/**
-	 * Return whether a value is wide, or a result of {@link #calculated}, in SQL that
-	 * runs on writes.
+	 * Return whether a value is wide, or a result of {@link #calculated}, in a view.
 	 */
 	static boolean needsAllDigits(Context context, Value value) {
-		return context.target().runsOnWrites() && (value.isWide() || unrounded(value) != null);
+		return isInView(context) && (value.isWide() || unrounded(value) != null);
 	}
 
 	/**
@@ -125,7 +122,7 @@ public final class StoredDecimals {
 		List<String> keys = new ArrayList<>();
 		for (Value value : operands) {
 			BigDecimal literal = literal(value);
-			boolean searched = context.target().use() == Target.Use.TRIGGER && value.isIndexedColumn();
+			boolean searched = isInView(context) && value.isIndexedColumn();
 			if (literal != null) {
 				keys.add(DecimalTexts.keyOfLiteral(value.sql(), Quoting.literal(SortKeys.of(literal))));
 			}
@@ -192,24 +189,7 @@ public final class StoredDecimals {
 				: given;
 		int digits = (type.scale() >= 0) ? type.scale() : scale;
 		String text = text(value);
-		if (context.target().runsOnWrites() && value.is(Kind.DECIMAL) && !value.is(Form.DIGITS)
-				&& given.column() == null && literal(given) == null) {
-			warn(context);
-			text = unlessRounded(context, value, text);
-		}
 		return (digits > 0) ? scaled(text, digits) : text;
-	}
-
-	/**
-	 * Refuse an amount that visibly loses digits, such as {@code 9999999999999.99 * 7}.
-	 * With a larger scale, the 16th digit of a double may be mere noise.
-	 */
-	private static String unlessRounded(Context context, Value value, String text) {
-		int scale = DecimalSql.scale(value);
-		return (scale < 0 || scale > SCALE_OF_MONEY) ? text : DecimalTexts
-			.unlessRounded(text, value.sql(), "1e" + (Decimals.DOUBLE_DIGITS - scale), context.backend()
-				.failure(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
-						"A result has more than the 15 digits with which a generated column or trigger calculates: calculate in the statement"));
 	}
 
 	private static String scaled(String text, int scale) {

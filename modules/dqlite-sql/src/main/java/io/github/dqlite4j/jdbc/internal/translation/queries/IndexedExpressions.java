@@ -155,7 +155,7 @@ public final class IndexedExpressions {
 			return null;
 		}
 		try {
-			Context context = StatementEnvironment.newContext(Catalog.NONE, new Target(Use.INDEX).withSqliteRules(),
+			Context context = StatementEnvironment.newContext(Catalog.NONE, new Target(Use.OLD_INDEX),
 					Arguments.none());
 			Value value = new Expressions(context, scope).of(expression);
 			return context.slots().isEmpty() ? value : null;

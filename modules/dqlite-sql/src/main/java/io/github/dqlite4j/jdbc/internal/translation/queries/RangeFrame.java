@@ -74,8 +74,7 @@ public record RangeFrame(Context context, Expressions expressions, List<Expressi
 	 */
 	private void warnOfDoubles(Value key) {
 		int counted = this.context.backend().hasExactDecimals() ? places(key) : 0;
-		if (key.is(Kind.DECIMAL) && key.type().scale() != counted
-				&& (!this.context.isDefinition() || this.context.target().runsOnWrites())) {
+		if (key.is(Kind.DECIMAL) && key.type().scale() != counted && !this.context.isDefinition()) {
 			Difference.RANGE_BOUNDS.appliesTo("A window with RANGE and an offset");
 		}
 	}

@@ -29,6 +29,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -342,7 +343,7 @@ public final class Sources {
 				.requireWhole("A condition, join or LIMIT on the view " + source.name() + ", which locks all its rows");
 		}
 		if (this.context.isStored()) {
-			if (!this.context.isTrigger() && !this.context.target().runsOnWrites()
+			if (!this.context.isTrigger() && this.context.target().use() != Target.Use.TRIGGER
 					|| !calculatesWithWide(view.query())) {
 				return rows.relation().columns().stream().anyMatch((column) -> column.value().isWide())
 						? rows.relation().named(view.columns())

@@ -77,8 +77,8 @@ public final class WholeRow {
 	 */
 	static @Nullable WholeRow of(Context context, Scope scope, Expression expression) {
 		if (!(expression.bare() instanceof Expression.Name name)
-				|| context.analysis().binding(name) != Binding.Unresolved.WHOLE_ROW || context.target().runsOnWrites()
-				|| context.target().part() != Target.Part.NONE) {
+				|| context.analysis().binding(name) != Binding.Unresolved.WHOLE_ROW
+				|| context.target().use() == Target.Use.TRIGGER || context.target().part() != Target.Part.NONE) {
 			return null;
 		}
 		FromItem table = scope.names().table(Objects.requireNonNullElse(name.qualifier(), name.name()));

@@ -53,7 +53,7 @@ public record WritableView(Relation relation, @Nullable String query) {
 			read.addAll((found != null) ? found.columns() : List.of());
 			// a later index must not change the translation
 			return (found != null && found.view() == null) ? new Table(found.sql(), List.of()) : found;
-		}, new Target(Target.Use.TRIGGER).withSqliteRules(), Arguments.none());
+		}, new Target(Target.Use.TRIGGER), Arguments.none());
 		context.locks().setInView(true);
 		try {
 			context.analysis().add(view.query(), Namespace.empty());

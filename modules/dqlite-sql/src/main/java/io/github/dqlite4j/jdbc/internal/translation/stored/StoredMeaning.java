@@ -18,9 +18,9 @@ import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what SQLite parses in a CHECK, a generated column or an index, but would
- * calculate in another way than PostgreSQL. Most such expressions mean the same, and are
- * stored as they are written.
+ * Finds what SQLite parses in an index with its own functions, but would calculate in
+ * another way than PostgreSQL. Most such expressions mean the same, and are stored as
+ * they are written.
  */
 public final class StoredMeaning {
 

@@ -91,7 +91,8 @@ public record TextOrder(Context context) {
 		return stored != null && !StoredRows.has(stored) && column.table().row().table() != null
 				&& column.facts().orders().contains(OrderSource.ALPHABETICAL_COLUMN)
 				&& (column.table().source() != null || this.context.target().isInTable()
-						|| this.context.target().use() == Target.Use.INDEX)
+						|| this.context.target().use() == Target.Use.INDEX
+						|| this.context.target().use() == Target.Use.OLD_INDEX)
 				&& (name.qualifier() != null || !column.table().nullable());
 	}
 

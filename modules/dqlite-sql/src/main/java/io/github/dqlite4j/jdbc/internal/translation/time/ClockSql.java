@@ -1,5 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation.time;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -10,7 +12,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The current time.
@@ -52,7 +53,6 @@ public final class ClockSql {
 	}
 
 	static String localNow(Context context) {
-		TimeSql.warnOfStoredZone(context);
 		return context.backend().localNow();
 	}
 

@@ -6,13 +6,11 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.SqliteTimeFunctions;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.backend.TimeForm;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.CopiedValues;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
-import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 
 /**
@@ -33,7 +31,6 @@ public final class TimeSql {
 		if (!value.is(Kind.INSTANT)) {
 			return value.sql();
 		}
-		warnOfStoredZone(context);
 		if (value.is(Form.NOW)) {
 			return context.hasPostgresRules() ? ClockSql.localNow(context) : value.sql();
 		}
@@ -49,9 +46,6 @@ public final class TimeSql {
 		}
 		boolean local = value.is(Kind.TIMESTAMP) || value.is(Kind.DATE)
 				|| value.is(Kind.TEXT) && value.column() != null;
-		if (local) {
-			warnOfStoredZone(context);
-		}
 		return (local && !value.is(Form.SPELLED)) ? context.backend().toUtc(value.sql()) : value.sql();
 	}
 
@@ -150,16 +144,6 @@ public final class TimeSql {
 	 */
 	public static String isLocalInstant(String column) {
 		return column + " GLOB '????-??-?? ??:??:??.???[0-9]????[0-9]'";
-	}
-
-	/**
-	 * Warn if a rule for stored SQL needs the zone of the JVM, which it does not know.
-	 */
-	public static void warnOfStoredZone(Context context) {
-		if (context.target().runsOnWrites() && !context.slots().isInUtc()) {
-			Difference.STORED_ZONE.appliesTo(
-					(context.target().use() == Target.Use.TRIGGER) ? "A trigger" : "A CHECK or a generated column");
-		}
 	}
 
 }

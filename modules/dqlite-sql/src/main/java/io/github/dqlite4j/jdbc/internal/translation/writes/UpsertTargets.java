@@ -24,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.translation.calls.DialectCalls;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
+import io.github.dqlite4j.jdbc.internal.translation.stored.PlainIndexSql;
 import io.github.dqlite4j.jdbc.internal.translation.stored.StoredSql;
 
 /**
@@ -122,12 +123,15 @@ public final class UpsertTargets {
 	 */
 	private static @Nullable Expression stored(Expression part, Table table, boolean condition) {
 		try {
-			return StatementParser.expression(
-					new StoredSql(Catalog.NONE, Target.ofStatements(false)).ofIndex(part, table, true, condition));
+			return StatementParser.expression(plain(table).of(part, true, condition));
 		}
 		catch (SQLException ex) {
 			return null;
 		}
+	}
+
+	private static PlainIndexSql plain(Table table) {
+		return new PlainIndexSql(new StoredSql(Catalog.NONE, Target.ofStatements(false)), table);
 	}
 
 	/**
@@ -140,8 +144,7 @@ public final class UpsertTargets {
 			String missing = column.place().text() + " IS NULL";
 			String value = "ifnull(" + column.place().text() + ", 0)";
 			Expression wide = StoredDecimals.occurIn(column, table) ? StatementParser.expression(value) : null;
-			value = (wide != null)
-					? new StoredSql(Catalog.NONE, Target.ofStatements(false)).ofIndex(wide, table, true, false) : value;
+			value = (wide != null) ? plain(table).of(wide, true, false) : value;
 			terms.addAll(List.of(Table.signature(missing), Table.signature(value)));
 			pairs.add(missing + ", " + value);
 		}
