@@ -84,12 +84,15 @@ final class ClientConnection {
 
 	private final Thread thread;
 
+	private final boolean hasForms;
+
 	private volatile boolean sendingRows;
 
 	private volatile @Nullable Session session;
 
 	ClientConnection(long id, Socket socket, Admission admission, DataDirectory directory, String nodeAddress,
-			Collection<ClientConnection> all) {
+			Collection<ClientConnection> all, boolean hasForms) {
+		this.hasForms = hasForms;
 		this.socket = socket;
 		this.admission = admission;
 		this.directory = directory;
@@ -194,7 +197,9 @@ final class ClientConnection {
 				// there is no limit on idle time to be exempt from
 				request.getLong();
 				this.client.introduce(name, request.hasMore() ? request.getLong() : -1);
-				this.response.putLong(FUNCTIONS_AND_MARKS | RESERVATIONS | SECOND_FUNCTIONS | FORMS).send(8);
+				this.response
+					.putLong(FUNCTIONS_AND_MARKS | RESERVATIONS | SECOND_FUNCTIONS | (this.hasForms ? FORMS : 0))
+					.send(8);
 			}
 			case 114 -> takeClock(request);
 			case 106 -> sendDatabases();

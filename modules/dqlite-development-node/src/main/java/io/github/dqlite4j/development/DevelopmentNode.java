@@ -46,9 +46,13 @@ public final class DevelopmentNode implements RunningNode {
 
 	private final String address;
 
+	private final boolean hasForms;
+
 	private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
 
-	private DevelopmentNode(DataDirectory directory, ServerSocket listener, Admission admission, String address) {
+	private DevelopmentNode(DataDirectory directory, ServerSocket listener, Admission admission, String address,
+			boolean hasForms) {
+		this.hasForms = hasForms;
 		this.directory = directory;
 		this.listener = listener;
 		this.admission = admission;
@@ -97,6 +101,22 @@ public final class DevelopmentNode implements RunningNode {
 	 */
 	public static DevelopmentNode start(Path dataDirectory, @Nullable String address, @Nullable String bind,
 			boolean admitsEverybody) throws NodeStartException {
+		return start(dataDirectory, address, bind, admitsEverybody, true);
+	}
+
+	/**
+	 * Start a node whose clients store definitions as for another engine, so that such an
+	 * engine can take its backup.
+	 * @param dataDirectory an empty directory
+	 * @return the running node
+	 * @throws NodeStartException if it cannot be started
+	 */
+	public static DevelopmentNode startWithoutForms(Path dataDirectory) throws NodeStartException {
+		return start(dataDirectory, null, null, false, false);
+	}
+
+	private static DevelopmentNode start(Path dataDirectory, @Nullable String address, @Nullable String bind,
+			boolean admitsEverybody, boolean hasForms) throws NodeStartException {
 		ServerSocket listener = listen(Objects.requireNonNullElse(bind, Objects.requireNonNullElse(address, ANY)),
 				admitsEverybody);
 		DataDirectory directory = null;
@@ -107,7 +127,7 @@ public final class DevelopmentNode implements RunningNode {
 			Admission admission = admitsEverybody ? Admission.ofEverybody()
 					: Admission.ofOwnUser(directory.path(), (InetSocketAddress) listener.getLocalSocketAddress());
 			DevelopmentNode node = new DevelopmentNode(directory, listener, admission,
-					(address != null) ? address : "127.0.0.1:" + listener.getLocalPort());
+					(address != null) ? address : "127.0.0.1:" + listener.getLocalPort(), hasForms);
 			node.accepting.thread(node::accept).start();
 			started = true;
 			logger.info("Started {}, built from commit {}", node, Build.commit());
@@ -157,7 +177,7 @@ public final class DevelopmentNode implements RunningNode {
 			try {
 				Socket socket = this.listener.accept();
 				ClientConnection connection = new ClientConnection(++id, socket, this.admission, this.directory,
-						this.address, this.connections);
+						this.address, this.connections, this.hasForms);
 				this.connections.add(connection);
 				if (this.listener.isClosed()) {
 					connection.close();

@@ -17,13 +17,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.tool.cli.Progress;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Copies another database, as described by its JDBC driver. Its expressions are passed on
@@ -225,6 +228,7 @@ final class DatabaseConversion {
 
 	private @Nullable ForeignColumn fill(ForeignSchema source, ForeignTable table) throws SQLException {
 		List<ForeignColumn> columns = table.storedColumns();
+		List<StoredForm> forms = forms(table);
 		try (Statement statement = source.connection().createStatement();
 				PreparedStatement insert = this.target.prepareStatement(SqlParser.asStored(table.insertSql()))) {
 			// until the size of the rows is known
@@ -237,7 +241,7 @@ final class DatabaseConversion {
 					ForeignColumn column = columns.get(i);
 					Object value;
 					try {
-						value = column.read(rows, i + 1);
+						value = column.read(rows, i + 1, forms.get(i));
 					}
 					catch (SQLException ex) {
 						if (column.isStructured()) {
@@ -268,6 +272,24 @@ final class DatabaseConversion {
 			insert.executeBatch();
 		}
 		return null;
+	}
+
+	/**
+	 * Return the forms that the stored columns of a table have got here.
+	 */
+	private List<StoredForm> forms(ForeignTable table) throws SQLException {
+		try (PreparedStatement query = RestoreTarget.prepare(this.target,
+				"SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE")) {
+			query.setString(1, table.name());
+			try (ResultSet row = query.executeQuery()) {
+				row.next();
+				return new Table(row.getString(1), List.of()).columns()
+					.stream()
+					.filter((column) -> !column.generated())
+					.map((column) -> column.type().form())
+					.toList();
+			}
+		}
 	}
 
 	private void listLostTypes(ForeignTable original, ForeignTable copy) {

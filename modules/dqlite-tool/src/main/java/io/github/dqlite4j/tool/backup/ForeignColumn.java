@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -49,7 +50,11 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 
 	private static final int LONGEST_VARCHAR = 65_535;
 
-	private static final Set<String> SPECIAL_TYPES = Set.of("uuid", "citext", "varchar_ignorecase", "json", "jsonb");
+	private static final Set<String> SPECIAL_TYPES = Set.of("uuid", "citext", "varchar_ignorecase", "json", "jsonb",
+			"inet", "cidr", "macaddr");
+
+	/** The names of a {@code char(n)}. MySQL's enums have the same type in JDBC. */
+	private static final Set<String> PADDED_TYPES = Set.of("bpchar", "char", "character", "nchar");
 
 	/** The declaration for the type money. */
 	private static final String MONEY = "DOUBLE";
@@ -72,7 +77,9 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 				SPECIAL_TYPES.contains(typeName) ? typeName.toUpperCase(Locale.ROOT)
 						: (row.getInt("DATA_TYPE") == Types.ARRAY)
 								? arrayType(typeName, size, row.getInt("DECIMAL_DIGITS"))
-								: typeName.equals("money") ? MONEY : enumType,
+								: typeName.equals("money") ? MONEY
+										: (PADDED_TYPES.contains(typeName) && size > 0 && size <= LONGEST_VARCHAR)
+												? "CHAR(" + size + ")" : enumType,
 				collation);
 	}
 
@@ -169,7 +176,8 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 			case Types.TINYINT, Types.SMALLINT -> "SMALLINT";
 			case Types.INTEGER -> "INTEGER";
 			case Types.BIGINT -> "BIGINT";
-			case Types.REAL, Types.FLOAT, Types.DOUBLE -> "DOUBLE";
+			case Types.REAL -> "REAL";
+			case Types.FLOAT, Types.DOUBLE -> "DOUBLE";
 			case Types.DECIMAL, Types.NUMERIC -> WideDecimals.widened((this.size > 0 && this.size <= MOST_DIGITS)
 					? "DECIMAL(" + this.size + ", " + this.scale + ")" : "NUMERIC");
 			case Types.DATE -> "DATE";
@@ -185,15 +193,17 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 
 	/**
 	 * Return the value in the current row, converted as by the dqlite driver.
+	 * @param form that of the column that it is copied to
 	 */
-	@Nullable Object read(ResultSet rows, int index) throws SQLException {
+	@Nullable Object read(ResultSet rows, int index, StoredForm form) throws SQLException {
 		if (isStructured()) {
 			String text = rows.getString(index);
 			// H2 writes no quotes around the elements
 			if (this.type == Types.ARRAY && text != null && !text.endsWith("}")) {
 				text = elementsAsTexts(rows.getArray(index));
 			}
-			return (text != null) ? new StoredValues(SqlType.declared(declaredType()), this.name, false).apply(text)
+			return (text != null)
+					? new StoredValues(SqlType.declared(form.marked(declaredType())), this.name, false).apply(text)
 					: null;
 		}
 		Object value = switch (this.type) {
@@ -211,7 +221,8 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 			case Types.ARRAY -> json(rows.getArray(index));
 			default -> rows.getString(index);
 		};
-		return rows.wasNull() ? null : ParameterConverter.convert(value);
+		Object stored = rows.wasNull() ? null : ParameterConverter.convert(value);
+		return (stored != null && form.isSimple()) ? form.apply(stored, this.name) : stored;
 	}
 
 	private static String elementsAsTexts(Array array) throws SQLException {

@@ -41,7 +41,7 @@ final class Omissions {
 			UNION ALL SELECT 'TYPE of ' || relname || '.' || attname, 'its values are copied, but not the rules of ' || typname
 				FROM pg_attribute JOIN rel ON rel.oid = attrelid JOIN pg_type t ON t.oid = atttypid
 				WHERE relkind IN ('r', 'p') AND attnum > 0 AND typtype IN ('b', 'r', 'm') AND typcategory NOT IN ('A', 'B', 'S')
-				AND typname !~ '^(int[248]|float[48]|numeric|date|time|timestamp(tz)?|uuid|jsonb?|bytea|oid)$'
+				AND typname !~ '^(int[248]|float[48]|numeric|date|time|timestamp(tz)?|uuid|jsonb?|bytea|oid|inet|cidr|macaddr)$'
 			UNION ALL SELECT 'GENERATED ALWAYS of ' || relname || '.' || attname, 'the column accepts given values'
 				FROM pg_attribute JOIN rel ON rel.oid = attrelid WHERE attidentity = 'a'
 			UNION ALL SELECT 'INCREMENT of ' || conrelid::regclass, 'the key counts by 1'

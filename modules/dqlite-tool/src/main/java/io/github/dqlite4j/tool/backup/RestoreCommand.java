@@ -211,7 +211,8 @@ public final class RestoreCommand implements Callable<Integer> {
 	private Staged stage(Path directory, ConnectionOptions options, boolean url) throws IOException, SQLException {
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
 		try (TemporaryDirectory data = TemporaryDirectory.create();
-				Staging staging = new Staging(data.path(), options)) {
+				RestoreTarget target = RestoreTarget.of(options, options.database());
+				Staging staging = new Staging(data.path(), options, target.hasForms())) {
 			List<String> omissions = List.of();
 			try (Connection connection = staging.connect()) {
 				if (url) {

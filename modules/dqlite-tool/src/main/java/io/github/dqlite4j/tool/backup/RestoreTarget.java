@@ -97,13 +97,21 @@ final class RestoreTarget implements Closeable {
 	}
 
 	/**
+	 * Return whether every member of the cluster can run a definition that calls our
+	 * functions.
+	 */
+	boolean hasForms() throws SQLException {
+		return connect().unwrap(CatalogConnection.class).allHaveForms();
+	}
+
+	/**
 	 * Refuse a file with a definition that a member of the cluster could not run.
 	 */
 	void requireEngineFor(SourceFile file) throws SQLException {
 		for (SchemaObject object : file.objects()) {
 			String needed = EngineNames.firstStoredBy(object.sql());
 			if (needed != null) {
-				if (!connect().unwrap(CatalogConnection.class).allHaveForms()) {
+				if (!hasForms()) {
 					throw new CommandFailure("Nothing was restored: '" + object.name() + "' in " + file.path()
 							+ " needs " + needed
 							+ ", which not every member of the cluster is known to have. Run all of them with the"

@@ -28,15 +28,20 @@ final class Staging implements Closeable {
 	/**
 	 * Start the database.
 	 * @param directory an empty directory
-	 * @param target the database that it is for, whose limits and dialect apply
+	 * @param target the database that it is for, whose limits, order and dialect apply
+	 * @param hasForms whether all members of its cluster have our functions
 	 */
-	Staging(Path directory, ConnectionOptions target) throws IOException {
-		this.node = DevelopmentNode.start(directory.resolve("node"));
+	Staging(Path directory, ConnectionOptions target, boolean hasForms) throws IOException {
+		Path data = directory.resolve("node");
+		this.node = hasForms ? DevelopmentNode.start(data) : DevelopmentNode.startWithoutForms(data);
 		ConnectionOptions.Builder builder = DqliteUrl
 			.parse("jdbc:dqlite://" + this.node.address() + "/" + target.database())
 			.toBuilder();
 		for (OptionKey key : new OptionKey[] { OptionKey.MAX_MESSAGE_SIZE, OptionKey.READ_TIMEOUT }) {
 			builder.set(key, String.valueOf(key.get(target)));
+		}
+		if (target.codePointOrder()) {
+			builder.set(OptionKey.UNICODE_ORDER, "false");
 		}
 		this.options = builder.verbatim(target.verbatim()).build();
 	}

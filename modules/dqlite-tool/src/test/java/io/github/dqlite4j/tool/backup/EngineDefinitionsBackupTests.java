@@ -75,6 +75,33 @@ class EngineDefinitionsBackupTests {
 	}
 
 	@Test
+	void checkOnTheClockDoesNotJudgeRestoredRows() throws Exception {
+		Sql.execute(node.url(), "CREATE TABLE task (id int PRIMARY KEY, due timestamptz CHECK (due > now()))",
+				SqlParser.verbatim("INSERT /* recheck */ INTO task VALUES (1, '2020-01-01 00:00:00.000000000Z')"));
+		String file = this.directory.resolve("task.db").toString();
+		assertThat(Tool.run("backup", "--url", node.url(), file).ok().err()).isEmpty();
+		String copy = node.url(node.database() + "_copy");
+		assertThat(Tool.run("restore", "--url", copy, file).ok().err()).isEmpty();
+		Sql.execute(copy, "DELETE FROM task");
+		Tool.run("restore", "--url", copy, "--missing-rows", "task", file).ok();
+		assertThat(Sql.rows(copy, "SELECT id FROM task")).containsExactly("1");
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> Sql.execute(copy, "INSERT INTO task VALUES (2, '2020-01-01')"))
+			.withMessageContaining("task_due_check");
+	}
+
+	@Test
+	void dumpIsTranslatedForAClusterWithoutTheFunctions() throws Exception {
+		Path dump = Files.writeString(this.directory.resolve("dump.sql"),
+				"CREATE TABLE word (w text UNIQUE); INSERT INTO word VALUES ('a'), ('B');");
+		try (EarlierEngineProxy earlier = EarlierEngineProxy.withoutForms(node.address())) {
+			Tool.run("restore", "--url", "jdbc:dqlite://" + earlier.address() + "/" + node.database(), dump.toString())
+				.ok();
+		}
+		assertThat(Sql.rows(node.url(), "SELECT w FROM word ORDER BY w")).containsExactly("B", "a");
+	}
+
+	@Test
 	void checkAndExportReadTheFile() throws Exception {
 		Path file = backUp();
 		assertThat(Tool.run("check", file.toString()).ok().out()).contains("Tables: 1, rows: 3");

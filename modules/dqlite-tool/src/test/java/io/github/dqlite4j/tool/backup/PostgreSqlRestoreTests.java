@@ -28,6 +28,8 @@ class PostgreSqlRestoreTests {
 	private static final String SCHEMA = """
 			create domain amount as int check (value > 0);
 			create type pair as (a int, b int);
+			create table form (weight real, code char(4) unique, host inet, doc jsonb, made timestamp);
+			insert into form values (4.2, 'AB', '2001:DB8::1/64', '{"b":1.50,"a":2}', '2024-06-01 10:00');
 			create table code (plain text, c text collate "C");
 			insert into code values ('a', 'a'), ('B', 'B');
 			create table t (id uuid primary key, "Owner" text collate "sv-x-icu", n int check (n is not null), span int4range,
@@ -74,6 +76,9 @@ class PostgreSqlRestoreTests {
 					"ROW LEVEL SECURITY of t", "RULE keep of t", "SCHEMA audit", "TYPE pair", "TYPE of t.span",
 					"TYPE of post.grid", "GENERATED ALWAYS of post.id", "INCREMENT of post",
 					"OPERATOR public.===(integer,integer)");
+			String forms = "select weight, code, length(code), host, doc, made from form where weight = 4.2::real and code = 'AB'";
+			assertThat(Sql.rows(target, forms)).hasSize(1).isEqualTo(Sql.rows(source + "benchmark", forms));
+			assertThat(Tool.run("convert", target).ok().out()).isEqualTo("There is nothing to convert.\n");
 			assertThat(Sql.rows(target, "select min(plain), min(c) from code")).containsExactly("a|B");
 			assertThat(Sql.rows(target,
 					"select tags, prices, grid from post where 'a,b' = any (tags) and times = '{2026-01-02 02:00Z}' and doc @> '{\"a\":2}'"))
