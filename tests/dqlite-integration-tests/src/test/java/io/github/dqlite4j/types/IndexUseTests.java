@@ -128,6 +128,8 @@ class IndexUseTests {
 			select id from t where lower(email) > 'b' order by lower(email), id limit 3
 			select id from t order by doc ->> 's', id limit 3
 			select id from t order by made::date, id limit 3
+			name ~ '^ab' or name similar to 'É%'
+			lower(email) ~ '^ém\\w+$'
 			select t.id from t o join t on lower(t.email) = lower(o.name) where o.id = 12 order by +t.id
 			select t.id from t o join t on lower(t.email) = o.name where o.id = 13 order by +t.id
 			select t.id from t o join t on t.doc ->> 's' = o.doc ->> 's' where o.id = 2 order by +t.id

@@ -22,6 +22,22 @@ enum IndexGap {
 	RELEASED_DECIMAL,
 
 	/**
+	 * The engine uses no index for an OR that names a collation.
+	 */
+	COLLATION_IN_OR,
+
+	/**
+	 * The engine passes the collation of a long decimal on to the CASE that compares it.
+	 */
+	COLLATION_INSIDE,
+
+	/**
+	 * The index of an earlier release on a calculated text has the order of code points.
+	 * This and the reasons behind the next one only concern such releases.
+	 */
+	RELEASED_ORDER,
+
+	/**
 	 * Documents are compared by value, and indexed as texts.
 	 */
 	WHOLE_DOCUMENT,
@@ -74,8 +90,16 @@ enum IndexGap {
 		if (!asWritten && each.key().type() == Type.BOOLEAN && has(query, "\\(KEY and | and KEY\\)")) {
 			return PLANNER;
 		}
+		if (!each.isColumn() && !each.released()) {
+			if (has(key, "case |nullif") && texts.stream().anyMatch(key::contains)) {
+				return COLLATION_INSIDE;
+			}
+			return has(query, "KEY.* or |or .*KEY")
+					&& (each.key().type() == Type.TEXT || each.key().type() == Type.DECIMAL) ? COLLATION_IN_OR : null;
+		}
 		if (!each.isColumn()) {
-			return ofExpression(each.key(), search, texts);
+			return (each.key().type() == Type.TEXT && (each.condition() == null || has(query, "[<>]|between")))
+					? RELEASED_ORDER : ofExpression(each.key(), search, texts);
 		}
 		if (each.released() && texts.stream().anyMatch(key::endsWith)
 				&& (!search || has(query, "[<>]|between|where .*[ao]\\.(?!id)"))) {

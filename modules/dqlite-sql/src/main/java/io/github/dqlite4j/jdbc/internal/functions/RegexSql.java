@@ -10,9 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.functions.RegexReader.Piece;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Matches a regular expression with GLOB and {@code trim}, because SQLite has no other
@@ -56,15 +57,28 @@ public final class RegexSql {
 	 * @throws SQLException if the expression can't be translated (0A500)
 	 */
 	public static String prefixCondition(String text, String pattern, boolean ignoresCase) throws SQLException {
-		Set<String> conditions = new LinkedHashSet<>();
+		Set<String> prefixes = prefixes(pattern, ignoresCase);
+		return prefixes.isEmpty() ? ""
+				: prefixes.stream()
+					.map((prefix) -> glob("(" + text + ")", prefix + "*"))
+					.collect(Collectors.joining(" OR ", "(", ")"));
+	}
+
+	/**
+	 * Return the patterns of GLOB with which the texts with a match begin; none if they
+	 * may begin with anything.
+	 * @throws SQLException if the expression can't be translated (0A500)
+	 */
+	public static Set<String> prefixes(String pattern, boolean ignoresCase) throws SQLException {
+		Set<String> prefixes = new LinkedHashSet<>();
 		for (List<Piece> row : new RegexReader(pattern, ignoresCase, true).read()) {
 			String prefix = (row.indexOf(RegexReader.START) == 0) ? prefix(row.subList(1, row.size())) : "";
 			if (prefix.isEmpty()) {
-				return "";
+				return Set.of();
 			}
-			conditions.add(glob("(" + text + ")", prefix + "*"));
+			prefixes.add(prefix);
 		}
-		return "(" + String.join(" OR ", conditions) + ")";
+		return prefixes;
 	}
 
 	private static String prefix(List<Piece> pieces) {

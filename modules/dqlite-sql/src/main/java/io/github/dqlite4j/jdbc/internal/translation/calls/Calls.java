@@ -25,6 +25,7 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.text.Citexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 
 /**
  * Chooses the rule for a call whose arguments are translated.
@@ -41,6 +42,8 @@ public record Calls(Context context, Scope scope) {
 	 */
 	private static final Pattern PRINTING = Pattern.compile("CONCAT(_WS)?|FORMAT|ROW|OCTET_LENGTH|ARRAY_AGG|REGEXP_LIKE"
 			+ "|PG_SIMILAR|(ROW_)?TO_JSONB?|JSONB?_(BUILD_.*|(OBJECT_)?AGG)");
+
+	private static final Set<String> MATCHES = Set.of("REGEXP_LIKE", "PG_SIMILAR");
 
 	/**
 	 * Translate a call.
@@ -72,6 +75,10 @@ public record Calls(Context context, Scope scope) {
 					PrefixRanges.ofStart(this.context, arguments.get(0), call.arguments().get(1), arguments.get(1)),
 					foreign.sql()));
 		}
+		if (foreign != null && search != null && MATCHES.contains(call.name())) {
+			foreign = foreign.withSql(
+					search.and(arguments.get(0), PrefixRanges.ofRegex(this.context, call, arguments), foreign.sql()));
+		}
 		if (foreign != null) {
 			return foreign;
 		}
@@ -80,10 +87,10 @@ public record Calls(Context context, Scope scope) {
 			return ofIntervals;
 		}
 		IndexKey key = this.scope.isOnlyExtreme(call) ? Comparisons.indexKey(this.context, arguments.get(0)) : null;
-		if (key != null && key.sorts() && arguments.get(0).isNumber()) {
+		if (key != null && key.sorts() && (arguments.get(0).isNumber() || arguments.get(0).kind().isTemporal())) {
 			// the engine takes other columns from the row of the extreme
-			return arguments.get(0)
-				.derived("iif(" + call.name() + "(" + key.sql() + ") IS NULL, NULL, " + arguments.get(0).sql() + ")");
+			Value extreme = TimeSql.stored(this.context, arguments.get(0));
+			return extreme.derived("iif(" + call.name() + "(" + key.sql() + ") IS NULL, NULL, " + extreme.sql() + ")");
 		}
 		if (!arguments.isEmpty() && CALCULATIONS.contains(call.name())) {
 			arguments.set(0, UntypedOperands.checked(this.context, call.arguments().get(0), arguments.get(0),

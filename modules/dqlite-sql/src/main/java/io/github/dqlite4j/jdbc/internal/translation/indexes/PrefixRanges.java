@@ -1,15 +1,19 @@
 package io.github.dqlite4j.jdbc.internal.translation.indexes;
 
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.analysis.IgnoredCase;
 import io.github.dqlite4j.jdbc.internal.analysis.OrderSource;
+import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
 import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
@@ -79,6 +83,40 @@ public final class PrefixRanges {
 			throws SQLException {
 		return (start.is(Kind.TEXT) && applies(context, rows, written)) ? ranges(context, rows, "(" + start.sql() + ")")
 				: null;
+	}
+
+	/**
+	 * Like {@link #ofPattern}, for a regular expression and a text in the alphabetical
+	 * order. In the order of code points, the engine finds the range itself.
+	 * @param arguments the text, the pattern and the flags
+	 */
+	public static @Nullable String ofRegex(Context context, Expression.Call call, List<Value> arguments)
+			throws SQLException {
+		Value rows = arguments.getFirst();
+		String pattern = arguments.get(1).text();
+		boolean indexed = (rows.indexed() instanceof IndexKey key) ? key.fit() == IndexKey.Fit.COLLATED
+				: rows.isIndexedColumn() && isAlphabetical(context, rows);
+		if (!indexed || !rows.is(Kind.TEXT) || pattern == null) {
+			return null;
+		}
+		boolean ignoresCase = arguments.size() > 2
+				|| IgnoredCase.isIn(context.analysis().of(call.arguments().getFirst()));
+		List<String> ranges = new ArrayList<>();
+		try {
+			for (String glob : RegexSql
+				.prefixes(call.name().equals("PG_SIMILAR") ? RegexSql.ofSimilar(pattern) : pattern, ignoresCase)) {
+				String prefix = glob.split("[\\[*?]", -1)[0];
+				if (prefix.isEmpty()) {
+					return null;
+				}
+				ranges.add(ranges(context, rows, Quoting.literal(prefix)));
+			}
+		}
+		catch (SQLFeatureNotSupportedException ex) {
+			// only the matcher of the node understands it
+			return null;
+		}
+		return ranges.isEmpty() ? null : String.join(" OR ", ranges);
 	}
 
 	/**
