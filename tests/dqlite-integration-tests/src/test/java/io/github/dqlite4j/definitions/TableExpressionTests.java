@@ -143,6 +143,8 @@ class TableExpressionTests {
 					CAST(+(w) AS NUMERIC) >= 0 | w >= 0
 					m <= substr((CURRENT_TIMESTAMP || '.999999999Z'), 1, 29) | m <= localtimestamp
 					s = iif((s) GLOB '*[À-Ö]*', '', lower(s)) | s = lower(s)
+					CASE typeof(z) WHEN 'text' THEN substr(z, 1, 29) ELSE z END > CASE WHEN z GLOB '????-??-?? ??:??:??.???[0-9]????[0-9]' THEN '2024-01-01 00:00:00.000000000' ELSE '2023-12-31 23:00:00.000000000' END | z > '2023-12-31 23:00:00.000000000Z'
+					m > '2024-01-01 00:00:00.000000000' | m > '2024-01-01 00:00:00.000000000'
 					CAST(n AS REAL) / 3 > 1 | CAST(n AS double precision) / 3 > 1
 					CAST(iif(CAST((s) AS NUMERIC) <> (s) OR (s) GLOB '*[.eE]*', json_extract('0', '!22P02 A text'), (s)) AS INTEGER) > 0 | CAST((s) AS INTEGER) > 0
 					CASE WHEN typeof(j ->> 'a') IN ('integer', 'real') THEN j -> 'a' ELSE j ->> 'a' END = '1' | (j ->> 'a') = '1'
@@ -150,7 +152,7 @@ class TableExpressionTests {
 					""")
 	void whatAnEarlierReleaseHasAddedIsTakenOut(String stored, String written) throws SQLException {
 		TableDraft table = new TableDraft("t", "CREATE TABLE t (p numeric(9,2), n int, w Decimal_Text, m TIMESTAMP(9), "
-				+ "s text, j JSON_Text, CHECK (" + stored + "))");
+				+ "z timestamptz, s text, j JSON_Text, CHECK (" + stored + "))");
 		assertThat(OldDefinitions.of(table)).extracting(OldDefinitions.Definition::written).containsExactly(written);
 	}
 

@@ -195,8 +195,15 @@ public final class ObjectQueries {
 	 * Replace the definition of a lasting table. This needs {@code writable_schema}.
 	 */
 	public static String redefineTable(String table, String definition) {
-		return "UPDATE main.sqlite_schema SET sql = " + Quoting.literal(definition)
-				+ " WHERE type = 'table' AND name = " + Quoting.literal(table);
+		return redefine("table", table, definition);
+	}
+
+	/**
+	 * Like {@link #redefineTable}, for an object of any type.
+	 */
+	public static String redefine(String type, String name, String definition) {
+		return "UPDATE main.sqlite_schema SET sql = " + Quoting.literal(definition) + " WHERE type = "
+				+ Quoting.literal(type) + " AND name = " + Quoting.literal(name);
 	}
 
 	/**

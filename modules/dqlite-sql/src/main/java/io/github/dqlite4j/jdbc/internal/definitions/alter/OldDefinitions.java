@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import io.github.dqlite4j.jdbc.internal.schema.StoredRounding;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
@@ -31,6 +33,8 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
  * SQLite. They keep working as they are, until their owner has them translated anew.
  */
 public final class OldDefinitions {
+
+	private static final Pattern WITHOUT_ZONE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d [\\d:]{8}\\.\\d{9}");
 
 	private OldDefinitions() {
 	}
@@ -86,9 +90,41 @@ public final class OldDefinitions {
 	 */
 	static String written(TableDraft table, Clause clause) throws SQLException {
 		String stored = clause.expression();
-		String written = StoredCalculations.written(StoredRounding.unmarked(stored), (sql) -> scale(table, sql));
+		String written = withZones(table,
+				StoredCalculations.written(StoredRounding.unmarked(stored), (sql) -> scale(table, sql)));
 		return (clause.is(Kind.GENERATED) && StoredRounding.isByColumns(stored)) ? withoutOuterRounding(written)
 				: written;
+	}
+
+	/**
+	 * A literal that is compared with an instant was stored in UTC, but without its Z. It
+	 * would now count as a local time.
+	 */
+	private static String withZones(TableDraft table, String sql) throws SQLException {
+		Expression expression = StatementParser.expression(sql);
+		if (expression == null) {
+			return sql;
+		}
+		Splice text = new Splice(expression.place());
+		for (Expression test : expression.walk()) {
+			List<Expression> operands = Expression.operands(test);
+			if (operands.stream().anyMatch((operand) -> hasInstant(table, operand))) {
+				for (Expression operand : operands) {
+					if (operand.bare() instanceof Expression.Literal time
+							&& WITHOUT_ZONE.matcher(time.value()).matches()) {
+						text.put(time, Quoting.literal(time.value() + "Z"));
+					}
+				}
+			}
+		}
+		return text.text();
+	}
+
+	private static boolean hasInstant(TableDraft table, Expression operand) {
+		return table.columns()
+			.stream()
+			.anyMatch((column) -> SqlType.declared(column.type()).kind() == SqlType.Kind.INSTANT
+					&& operand.uses(column.name()));
 	}
 
 	private static String withoutOuterRounding(String sql) throws SQLException {

@@ -60,6 +60,7 @@ public final class StoredCalculations {
 		.of(OF_WIDE_DECIMALS, OF_TIMES, OF_DECIMALS.stream().filter((shape) -> !shape.isRounding()).toList(), List.of(
 				new Shape("substr(" + CLOCK + ", 1, 29)", "localtimestamp"), new Shape(CLOCK, "now()"),
 				new Shape("iif((#) GLOB #, " + FAILURE + ", #)", "%s"), new Shape("iif((#) GLOB #, '', #)", "%3$s"),
+				new Shape("CASE WHEN # GLOB '????-??-?? ??:??:??.???[0-9]????[0-9]' THEN # ELSE # END", "%3$s"),
 				new Shape("iif(CAST((#) AS NUMERIC) <> #, " + FAILURE + ", #)", "(%s)"),
 				new Shape("CASE WHEN typeof(#) IN ('integer', 'real') THEN # ELSE # END", "(%s)"),
 				new Shape("CASE lower(trim(#, char(9, 10, 11, 12, 13, 32))) WHEN '1' THEN 1 # iif((#) IS NULL, NULL, "

@@ -128,6 +128,7 @@ public final class EnumTypes {
 	private void rename(String name, String newName) throws SQLException {
 		create(newName, require(name));
 		retype(name, newName);
+		new EnumCasts(name, newName).rename(this.session);
 		this.types.remove(name);
 	}
 
