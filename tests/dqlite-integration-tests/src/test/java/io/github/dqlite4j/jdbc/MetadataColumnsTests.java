@@ -149,7 +149,7 @@ class MetadataColumnsTests extends AbstractMetadataTests {
 
 	@Test
 	void listsTheRowidAsAPseudoColumn() throws SQLException {
-		execute("create table p_plain(a)", "create table p_keyed(k text primary key) without rowid",
+		execute("create table p_plain(a)", "create table p_keyed(k int primary key) without rowid",
 				"create table p_own(RowId text)", "create view p_view as select 1");
 		assertThat(rows(this.metadata.getPseudoColumns(null, null, "p%", "%"), "TABLE_NAME", "COLUMN_NAME", "DATA_TYPE",
 				"IS_NULLABLE"))
