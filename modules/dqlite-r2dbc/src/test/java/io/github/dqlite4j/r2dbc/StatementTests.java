@@ -62,6 +62,19 @@ class StatementTests {
 	private final Connection connection = this.database.connect();
 
 	@Test
+	void valuesHaveTheFormOfTheirColumn() {
+		all(counts(statement("create table host (code char(3), load real, ip inet)").execute()));
+		assertThat(all(values(statement("insert into host values ($1, $2, $3)").bind(0, "a")
+			.bind(1, 0.1)
+			.bind(2, "0::01")
+			.returnGeneratedValues("code")
+			.execute()))).containsExactly("a  ");
+		assertThat(all(values(
+				statement("select ip from host where code = $1 and load = $2").bind(0, "a  ").bind(1, 0.1f).execute())))
+			.containsExactly("::1");
+	}
+
+	@Test
 	void markersAreBoundByNumberAndName() {
 		assertThat(all(values(statement("select $2 || $1 || $2 || '$1' -- $3").bind(0, "a").bind("$2", "b").execute())))
 			.containsExactly("bab$1");

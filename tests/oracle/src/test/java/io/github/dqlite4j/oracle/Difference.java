@@ -53,11 +53,6 @@ enum Difference {
 	JSON_TEXT,
 
 	/**
-	 * HQL's cast of bytes to a {@code String} reads them as UTF-8.
-	 */
-	BYTES_AS_TEXT,
-
-	/**
 	 * An exact half of a calculated time is rounded up. PostgreSQL rounds it down before
 	 * the year 2000.
 	 */
@@ -80,8 +75,9 @@ enum Difference {
 	TIMES_AS_TEXT,
 
 	/**
-	 * Not generated: {@code char(n)}, {@code numeric} without a scale, doubles, the
-	 * clock, {@code ::}, intervals and typed literals.
+	 * Not generated: {@code numeric} without a scale, doubles, the clock, {@code ::},
+	 * intervals and typed literals. {@code StoredFormTests} has {@code real},
+	 * {@code char(n)} and addresses.
 	 */
 	OTHER_TYPES_AND_SYNTAX
 

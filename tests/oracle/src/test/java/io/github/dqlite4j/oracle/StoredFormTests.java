@@ -40,6 +40,9 @@ class StoredFormTests {
 			insert into h values (1, '2001:DB8:0::1', '10.1', '08-00-2B-01-02-03', '192.168.001.1/32'),
 			(2, '10.0.0.1/32', '10.0.0.1', '08002b:010203', '::FFFF:1.2.3.4'), (3, '10.1/16', '::/0', '0800.2b01.0204', 'x');
 			insert into h (id) values (4);
+			create table made (id int primary key, t text, d float8, code char(4) generated always as (t) stored,
+			x real generated always as (d / 10) stored, ip inet generated always as (('::0' || id)::inet) stored);
+			insert into made (id, t, d) values (1, 'a ', 1);
 			create table copy as select code, t::char(4) cut, x * y product, ip from c join r using (id) join (select id, ip from h) h using (id)""";
 
 	private static final int CASES = Math.min(Integer.getInteger("oracle.cases", 300), 20_000);
@@ -57,82 +60,91 @@ class StoredFormTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
-			select code from c order by id => AB___ ABCDE null X____
-			select flag from c order by id => Y _ null null
-			insert into c (id, code) values (9, 'AB ') => !23505
-			insert into c (id, code) select 9, t from c where id = 1 => !23505
-			insert into c (id, code) values (9, 'ABCDEF') => !22001
-			select length(code) || ',' || octet_length(code) from c where id = 1 => 2,5
-			select code || '|' || concat(code, '|') || upper(code) from c where id = 1 => AB|AB___|AB
-			select code::text from c where id = 1 => AB
-			select code::char(3) from c where id < 3 order by id => AB_ ABC
-			select cast(12 as character(4)) => 12__
-			select 'a '::bpchar => a_
-			select length('a '::bpchar) => 1
-			select id from c where code = 'AB  ' => 1
-			select count(*) from c where code = 'AB '::text => 0
-			select id from c where code in ('AB ', 'X') order by id => 1 4
-			select id from c where code between 'AB  ' and 'AB' => 1
-			select id from c where flag = '' => 2
-			select id from c where code = v order by id => 1 2
-			select id from c where code = t => 2
-			select id from c where code = w => 1
-			select a.id from c a join c b on a.code = b.v order by 1 => 1 2
-			select id from c where code in (select v from c) order by id => 1 2
-			select count(*) from c where code like 'AB' or code like '%B' or code ~ 'B$' => 0
-			select id from c where code like 'AB %' => 1
-			select id from c where code like 'AB%' order by id => 1 2
-			select id from c where code ilike 'ab___' order by id => 1 2
-			select coalesce(code, 'x') from c order by id => AB___ ABCDE x X____
-			select coalesce(code, 'x ') || '|' from c order by id => AB| ABCDE| x| X|
-			select case when id = 1 then code else w end from c where id < 3 order by id => AB___ A__
-			select greatest(code, 'AA') from c where id in (1, 3) order by id => AB___ AA
-			select count(*) from (select code from c union select w from c) u => 5
-			select code from c where id = 1 union all select w from c where id = 1 => AB___ AB_
-			select min(code) from c => AB___
-			select string_agg(code, ',' order by id) from c => AB,ABCDE,X
-			select to_json(code) from c where id = 1 => `"AB___"`
-			select x from r order by id => 4.2 0.1 1.6777216e+07 null
-			select x::text || ',' || x::float8 || ',' || x::numeric from r where id = 1 => 4.2,4.199999809265137,4.2
-			select n from r where id = 1 => 4.20000000
-			select concat_ws(' ', y::float8, z::float8) from r where id = 1 => 0.10000000149011612_-1.100000023841858
-			select id from r where plain = '2.2' and typed = '2.2' and calculated = '2.2' and id = 1 => 1
-			insert into r (id, x) values (9, 4.199999809265137) => !23505
-			insert into r (id, x) select 9, d from r where id = 1 => !23505
-			insert into r (id, x) values (9, 1e39) => !22003
-			insert into r (id, x) values (9, 1e-46) => !22003
-			insert into r (id, x) values (9, 'abc') => !22P02
-			update r set x = d * 1e30 where id = 3 => !22003
-			select count(*) from r where x = 4.2 or x = d or x in (4.2) => 0
-			select id from r where x = '4.2' and x = 4.2::real and x = cast(4.2 as real) => 1
-			select id from r where x in (4.2, 0.1) order by id => 1 2
-			select x * y from r where id = 2 => 0.010000001
-			select x + 1 from r where id = 1 => 5.199999809265137
-			select 4::real / 3 => 1.3333333333333333
-			select coalesce(x, 0.3)::text from r where id in (1, 4) order by id => 4.2 0.3
-			select coalesce(x, d) from r where id = 1 => 4.199999809265137
-			select sum(y)::text from r => 0.4
-			select x from r where id = 1 union select y from r order by 1 => 0.1 4.2
-			select d::text from r order by id => 4.2 0.1 9.999999999999999e+22 null
-			select (1::float8 / 73)::text => 0.0136986301369863
-			select to_json(76::float8 / 73) => 1.0410958904109588
-			select ip from h order by id => 2001:db8::1 10.0.0.1 10.1.0.0/16 ::1
-			select net from h order by id => 10.1.0.0/16 10.0.0.1/32 ::/0 null
-			select mac from h order by id => 08:00:2b:01:02:03 08:00:2b:01:02:03 08:00:2b:01:02:04 null
-			select ip::text || ',' || concat(ip) from h where id = 2 => 10.0.0.1/32,10.0.0.1
-			select t::inet from h where id < 3 order by id => 192.168.1.1 ::ffff:1.2.3.4
-			select t::inet from h where id = 3 => !22P02
-			insert into h (id, ip) values (9, '10.0.0.01') => !23505
-			insert into h (id, ip) values (9, 'not an address') => !22P02
-			insert into h (id, net) values (9, '10.0.0.1/8') => !22P02
-			select id from h where ip = '2001:db8::0:1' => 1
-			select id from h where ip in ('10.0.0.01', cast('::0:1' as inet)) order by id => 2 4
-			select id from h where ip = net and net = '10.0.0.1' => 2
-			select id from h where mac = '08002B010203' order by id => 1 2
-			select id from h where ip = 'x' => !22P02
-			select concat(code, cut, product, ip) from copy where code = 'AB' => AB___AB__0.422001:db8::1
-			""")
+	@CsvSource(delimiterString = " => ", quoteCharacter = '`',
+			textBlock = """
+					select code from c order by id => AB___ ABCDE null X____
+					select flag from c order by id => Y _ null null
+					insert into c (id, code) values (9, 'AB ') => !23505
+					insert into c (id, code) select 9, t from c where id = 1 => !23505
+					insert into c (id, code) values (9, 'ABCDEF') => !22001
+					select length(code) || ',' || octet_length(code) from c where id = 1 => 2,5
+					select code || '|' || concat(code, '|') || upper(code) from c where id = 1 => AB|AB___|AB
+					select code::text from c where id = 1 => AB
+					select code::char(3) from c where id < 3 order by id => AB_ ABC
+					select cast(12 as character(4)) => 12__
+					select 'a '::bpchar => a_
+					select length('a '::bpchar) => 1
+					select id from c where code = 'AB  ' => 1
+					select count(*) from c where code = 'AB '::text => 0
+					select id from c where code in ('AB ', 'X') order by id => 1 4
+					select id from c where code between 'AB  ' and 'AB' => 1
+					select id from c where flag = '' => 2
+					select id from c where code = v order by id => 1 2
+					select id from c where code = t => 2
+					select id from c where code = w => 1
+					select a.id from c a join c b on a.code = b.v order by 1 => 1 2
+					select id from c where code in (select v from c) order by id => 1 2
+					select count(*) from c where code like 'AB' or code like '%B' or code ~ 'B$' => 0
+					select id from c where code like 'AB %' => 1
+					select id from c where code like 'AB%' order by id => 1 2
+					select id from c where code ilike 'ab___' order by id => 1 2
+					select coalesce(code, 'x') from c order by id => AB___ ABCDE x X____
+					select coalesce(code, 'x ') || '|' from c order by id => AB| ABCDE| x| X|
+					select case when id = 1 then code else w end from c where id < 3 order by id => AB___ A__
+					select greatest(code, 'AA') from c where id in (1, 3) order by id => AB___ AA
+					select x from (select coalesce(code, 'x') x from c where id = 1) u where x = 'AB ' and length(x) = 2 => AB___
+					select distinct coalesce(code, 'AB') from c where id in (1, 3) order by 1 => AB___
+					select count(*) from c where id in (1, 3) group by coalesce(code, 'AB') => 2
+					select id from c where code = any ('{"AB  "}'::varchar[]) => 1
+					select id from c where code = coalesce(v, '') and code <> v || '' => 1
+					select count(*) from (select code from c union select w from c) u => 5
+					select code from c where id = 1 union all select w from c where id = 1 => AB___ AB_
+					select min(code) from c => AB___
+					select string_agg(code, ',' order by id) from c => AB,ABCDE,X
+					select to_json(code) from c where id = 1 => `"AB___"`
+					select to_jsonb(h) ->> 'ip' from h where id = 2 => 10.0.0.1
+					select to_jsonb(c) ->> 'code' from c where id = 1 => AB___
+					select x from r order by id => 4.2 0.1 1.6777216e+07 null
+					select x::text || ',' || x::float8 || ',' || x::numeric from r where id = 1 => 4.2,4.199999809265137,4.2
+					select n from r where id = 1 => 4.20000000
+					select concat_ws(' ', y::float8, z::float8) from r where id = 1 => 0.10000000149011612_-1.100000023841858
+					select id from r where plain = '2.2' and typed = '2.2' and calculated = '2.2' and id = 1 => 1
+					insert into r (id, x) values (9, 4.199999809265137) => !23505
+					insert into r (id, x) select 9, d from r where id = 1 => !23505
+					insert into r (id, x) values (9, 1e39) => !22003
+					insert into r (id, x) values (9, 1e-46) => !22003
+					insert into r (id, x) values (9, 'abc') => !22P02
+					update r set x = d * 1e30 where id = 3 => !22003
+					select count(*) from r where x = 4.2 or x = d or x in (4.2) => 0
+					select id from r where x = '4.2' and x = 4.2::real and x = cast(4.2 as real) => 1
+					select id from r where x in (4.2, 0.1) order by id => 1 2
+					select x * y from r where id = 2 => 0.010000001
+					select x + 1 from r where id = 1 => 5.199999809265137
+					select 4::real / 3 => 1.3333333333333333
+					select coalesce(x, 0.3)::text from r where id in (1, 4) order by id => 4.2 0.3
+					select coalesce(x, d) from r where id = 1 => 4.199999809265137
+					select sum(y)::text from r => 0.4
+					select x from r where id = 1 union select y from r order by 1 => 0.1 4.2
+					select d::text from r order by id => 4.2 0.1 9.999999999999999e+22 null
+					select (1::float8 / 73)::text => 0.0136986301369863
+					select to_json(76::float8 / 73) => 1.0410958904109588
+					select ip from h order by id => 2001:db8::1 10.0.0.1 10.1.0.0/16 ::1
+					select net from h order by id => 10.1.0.0/16 10.0.0.1/32 ::/0 null
+					select mac from h order by id => 08:00:2b:01:02:03 08:00:2b:01:02:03 08:00:2b:01:02:04 null
+					select ip::text || ',' || concat(ip) from h where id = 2 => 10.0.0.1/32,10.0.0.1
+					select t::inet from h where id < 3 order by id => 192.168.1.1 ::ffff:1.2.3.4
+					select t::inet from h where id = 3 => !22P02
+					insert into h (id, ip) values (9, '10.0.0.01') => !23505
+					insert into h (id, ip) values (9, 'not an address') => !22P02
+					insert into h (id, net) values (9, '10.0.0.1/8') => !22P02
+					select id from h where ip = '2001:db8::0:1' => 1
+					select id from h where ip in ('10.0.0.01', cast('::0:1' as inet)) order by id => 2 4
+					select id from h where ip = net and net = '10.0.0.1' => 2
+					select id from h where mac = '08002B010203' order by id => 1 2
+					select id from h where ip = 'x' => !22P02
+					select id from made where code = 'a' and x = '0.1' and ip = '::1' => 1
+							select concat(code, cut, product, ip) from copy where code = 'AB' => AB___AB__0.422001:db8::1
+					""")
 	void answers(String sql, String expected) throws SQLException {
 		for (Connection connection : databases.all()) {
 			assertThat(answer(connection, sql.startsWith("select") ? sql : sql + " returning *")).as("%s", connection)
@@ -161,6 +173,8 @@ class StoredFormTests {
 				.containsExactly("AB   ");
 			assertThat(column(connection, "select id from c where code = ?", "AB ")).containsExactly("1");
 			assertThat(column(connection, "select id from c where code like ?", "AB _%")).containsExactly("1");
+			assertThat(column(connection, "select id from c where code = any (?)", (Object) new String[] { "AB   " }))
+				.containsExactly("1");
 			assertThat(column(connection, "select id from r where x = ?", 4.2f)).containsExactly("1");
 			assertThat(column(connection, "select id from r where x = ?", 4.2)).isEmpty();
 			assertThat(column(connection, "select x * ? from r where id = 2", 0.1f)).containsExactly("0.010000001");

@@ -42,9 +42,6 @@ record Verdict(Outcome outcome, String detail) {
 		if (hasOperand(statement, "nullif(", Type.JSON)) {
 			return meant(Difference.JSON_TEXT);
 		}
-		if (scenario.hql() && hasOperand(statement, "cast(§ as String)", Type.BINARY)) {
-			return meant(Difference.BYTES_AS_TEXT);
-		}
 		return roundsHalfBefore2000(scenario, question) ? meant(Difference.HALF_BEFORE_2000) : verdict;
 	}
 

@@ -15,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.casts.FormCasts;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -77,9 +78,7 @@ public final class FormOperands {
 	private static Value beside(Context context, StoredForm form, Value value) throws SQLException {
 		boolean isUntyped = value.known() != null && (value.is(Kind.TEXT) || value.is(Kind.BINARY));
 		if (form == StoredForm.CHAR) {
-			// the blanks of 'AB '::text count, and PaddedTexts has the rule for columns
-			return (isUntyped && !value.type().keepsText())
-					? value.withSql(FormCasts.sql(context, value, form, COMPARED)) : value;
+			return mayBeVarchar(value) ? value.withSql(FormCasts.sql(context, value, form, COMPARED)) : value;
 		}
 		if (form == StoredForm.REAL) {
 			return isUntyped ? real(context, value, COMPARED)
@@ -92,6 +91,23 @@ public final class FormOperands {
 		}
 		return isUntyped ? value.withSql(FormCasts.sql(context, value, form, COMPARED))
 				: value.is(Kind.NULL) ? value : value.derived(FormCasts.sql(context, value, form, null));
+	}
+
+	/**
+	 * Return whether PostgreSQL ignores the blanks of a value beside a {@code char(n)}.
+	 * Those of a {@code text} count, which functions and {@code ||} return.
+	 * {@code PaddedTexts} has the rule for columns.
+	 */
+	private static boolean mayBeVarchar(Value value) {
+		if (!value.is(Kind.TEXT) || value.column() != null || value.known() != null) {
+			return value.is(Kind.TEXT) && value.known() != null && !value.type().keepsText();
+		}
+		Expression node = (value.origin().node() != null) ? value.origin().node().bare() : null;
+		if (node != null && node.castType() instanceof String cast) {
+			return !cast.equalsIgnoreCase("text");
+		}
+		return !(node instanceof Expression.Binary)
+				&& !(node instanceof Expression.Call call && !call.name().equals("COALESCE"));
 	}
 
 	/**
@@ -160,8 +176,10 @@ public final class FormOperands {
 	}
 
 	private static boolean becomesChar(Value value) {
+		Expression node = value.origin().node();
 		return CharValues.isChar(value) || value.type().form() == StoredForm.PADDED || isOlder(value, StoredForm.CHAR)
-				|| value.is(Kind.TEXT) && value.known() != null && !value.type().keepsText();
+				|| value.is(Kind.TEXT) && (node instanceof Expression.Literal || node instanceof Expression.Parameter
+						|| value.known() != null && !value.type().keepsText());
 	}
 
 	private static boolean becomesReal(Context context, Value value) {

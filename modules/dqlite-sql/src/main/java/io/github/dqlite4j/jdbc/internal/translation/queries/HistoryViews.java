@@ -103,8 +103,8 @@ final class HistoryViews {
 				continue;
 			}
 			StoredType type = commonType(types.get(column), images, column);
-			// earlier commits keep their documents as they were written
-			type = (type.form() == StoredForm.JSONB) ? type.withForm(StoredForm.NONE) : type;
+			// earlier commits keep their values as they were written
+			type = (type.form() == StoredForm.JSONB || type.form().isSimple()) ? type.withForm(StoredForm.NONE) : type;
 			boolean untyped = prefixed && types.containsKey(column) && !type.declared().isEmpty();
 			columns.add(new HistoryColumn(label, type, untyped ? now : null, null));
 		}

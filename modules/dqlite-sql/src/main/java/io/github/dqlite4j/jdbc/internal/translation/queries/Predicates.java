@@ -308,16 +308,15 @@ public final class Predicates {
 		this.differences.inLike(like, value);
 		Value pattern = this.expressions.of(like.pattern());
 		Value escape = (like.escape() != null) ? this.expressions.of(like.escape()) : null;
-		if (CharValues.needsBlanks(like, value, pattern)) {
-			String padded = like(like, Texts.asShown(value), pattern, escape);
-			String prefix = Patterns.ignoresCase(this.context, like) ? null
-					: CharValues.withPrefix(this.context, like, value, pattern, escape);
-			return (prefix != null) ? "(" + prefix + " AND " + padded + ")" : padded;
-		}
-		String test = like(like, value, pattern, escape);
+		boolean pads = CharValues.needsBlanks(like, value, pattern);
+		String test = like(like, pads ? Texts.asShown(value) : value, pattern, escape);
 		IndexConditions searches = this.expressions.searches(like);
-		return (searches != null && !Patterns.ignoresCase(this.context, like))
-				? searches.and(value, PrefixRanges.ofPattern(this.context, like, value, pattern, escape), test) : test;
+		if (searches == null || Patterns.ignoresCase(this.context, like)) {
+			return test;
+		}
+		Value start = pads ? CharValues.start(this.context, like, value, pattern, escape) : pattern;
+		return (start != null)
+				? searches.and(value, PrefixRanges.ofPattern(this.context, like, value, start, escape), test) : test;
 	}
 
 	private String like(Expression.Like like, Value value, Value pattern, @Nullable Value escape) throws SQLException {

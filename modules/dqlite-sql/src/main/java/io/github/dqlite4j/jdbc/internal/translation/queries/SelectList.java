@@ -21,6 +21,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.text.CharValues;
 
 /**
  * The result columns of a SELECT, a row of VALUES or RETURNING.
@@ -59,8 +60,9 @@ public final class SelectList {
 			}
 			Relation columns = (expression == null) ? scope.star(item.name())
 					: new Relation(List.of(new Relation.Output(name(item, expression),
-							DecimalSql.withAllDigits(this.context, expressions.orArray(expression)), 1,
-							ColumnLabels.of(item))), true);
+							CharValues
+								.untrimmed(DecimalSql.withAllDigits(this.context, expressions.orArray(expression))),
+							1, ColumnLabels.of(item))), true);
 			// SQLite takes a subscript for an alias
 			if (expression != null && columns.at(0).is(Kind.ARRAY) && item.place().text().endsWith("]")
 					&& item.name() != null) {

@@ -13,11 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -43,7 +46,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A translated query whose result columns are not written yet, because their form depends
@@ -183,7 +185,7 @@ public final class TranslatedQuery {
 			new SemanticDifferences(this.context).ordered(select.meant(term), value);
 			boolean last = term == this.query.order().get(this.query.order().size() - 1);
 			String collation = new TextOrder(this.context).ofTerm(term, value);
-			this.text.put(term, (item != null && !collation.isEmpty())
+			this.text.put(term, (item != null && !collation.isEmpty() && item.type().form() != StoredForm.PADDED)
 					? new TextOrder(this.context).apply(collation, reference(term)) : roughly(term, value)
 							+ key(term, value, item != null, Comparisons.order(this.context, term, value, last)));
 			if (term == this.query.order().get(0) && select.distinct() && results.isComplete()

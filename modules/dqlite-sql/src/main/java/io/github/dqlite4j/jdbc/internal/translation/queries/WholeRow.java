@@ -31,6 +31,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Relation;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -229,7 +230,7 @@ public final class WholeRow {
 		StringJoiner object = new StringJoiner(", ", "json_object(", ")");
 		for (Relation.Output member : members) {
 			object.add(Quoting.literal(member.name()))
-				.add(JsonOperators.jsonValue(this.context, member.value(), "A row"));
+				.add(JsonOperators.jsonValue(this.context, Texts.asShown(member.value()), "A row"));
 		}
 		return object.toString();
 	}

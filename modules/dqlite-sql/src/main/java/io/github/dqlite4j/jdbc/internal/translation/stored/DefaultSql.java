@@ -31,7 +31,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
-import io.github.dqlite4j.jdbc.internal.values.Floats;
 
 /**
  * Translates the default of a column. The driver adds it to each INSERT as it was meant.
@@ -51,11 +50,6 @@ public record DefaultSql(StoredSql stored, Table.Column column) {
 	 */
 	public String of(Expression value) throws SQLException {
 		String sql = value.place().text();
-		String number = (value instanceof Expression.Literal literal) ? literal.value() : sql;
-		if (this.column.type().form() == StoredForm.REAL && Decimals.parse(number) instanceof BigDecimal written) {
-			double real = (Double) Floats.real(number, this.column.fullName());
-			return (new BigDecimal(real).compareTo(written) == 0) ? sql : StoredDefault.of(sql, Floats.literal(real));
-		}
 		if (value instanceof Expression.Literal literal) {
 			String converted = constant(SqlLiterals.value(literal), sql, literal.value());
 			// 'now' is no constant, and each INSERT translates it
@@ -102,12 +96,16 @@ public record DefaultSql(StoredSql stored, Table.Column column) {
 	 * @param text the literal without its quotes
 	 */
 	private String constant(Value value, String sql, String text) throws SQLException {
-		String converted = ArrayValues.stored(this.stored.context(Use.LITERAL_DEFAULT), value, this.column.type(),
-				this.column.fullName());
 		BigDecimal written = this.column.type().kind().isNumber() ? Decimals.parse(text) : null;
+		// the driver would not read a number with an exponent
+		boolean isReal = written != null && this.column.type().form() == StoredForm.REAL;
+		String converted = ArrayValues.stored(this.stored.context(Use.LITERAL_DEFAULT),
+				isReal ? SqlLiterals.text(text) : value, this.column.type(), this.column.fullName());
 		BigDecimal kept = Decimals.parse(converted.replaceAll("[()']", ""));
-		return (written != null && kept != null && written.compareTo(kept) != 0) ? StoredDefault.of(sql, converted)
-				: converted;
+		if (written != null && kept != null && written.compareTo(kept) != 0) {
+			return StoredDefault.of(sql, converted);
+		}
+		return isReal ? sql : converted;
 	}
 
 	/**
@@ -122,7 +120,9 @@ public record DefaultSql(StoredSql stored, Table.Column column) {
 		}
 		Context context = this.stored.context(Part.DEFAULT);
 		String sql = assigned(context, expression);
-		boolean needed = StoredSql.usesSession(sql)
+		// a trigger leaves its defaults to the engine
+		boolean getsForm = this.column.type().form().isSimple() && !(expression instanceof Expression.Name);
+		boolean needed = getsForm || StoredSql.usesSession(sql)
 				|| EngineNames.firstIn(sql) != null && !context.analysis().of(expression).has(Trait.VOLATILE)
 						&& expression.walk().stream().noneMatch(Expression.Name.class::isInstance);
 		return (needed && !PrintedSql.has(sql, "SELECT") && context.findings().firstDoubt() == null) ? sql : null;

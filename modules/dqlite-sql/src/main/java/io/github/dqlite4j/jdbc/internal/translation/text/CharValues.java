@@ -63,11 +63,18 @@ public final class CharValues {
 	}
 
 	/**
+	 * Undo {@link #trimmed} for a result column, whose blanks an outer query may need.
+	 */
+	public static Value untrimmed(Value value) {
+		return (isChar(value) && value.inner() != null) ? value.inner().from(value.origin()) : value;
+	}
+
+	/**
 	 * Return the SQL of a value with its blanks.
 	 */
 	public static String padded(Value value) {
 		if (!isChar(value) || value.type().size() < 0) {
-			return (isChar(value) && value.inner() != null) ? value.inner().sql() : value.sql();
+			return untrimmed(value).sql();
 		}
 		return "((%1$s) || substr(printf('%%%2$ss', ''), length(%1$s) + 1))".formatted(value.sql(),
 				value.type().size());
@@ -75,8 +82,8 @@ public final class CharValues {
 
 	/**
 	 * Return the SQL of a result column, or {@code null} if it needs none. The driver
-	 * itself pads a column that has a length. The collation is for DISTINCT and for a
-	 * GROUP BY that names the column.
+	 * itself pads a column that has a length. A value is still trimmed here for DISTINCT
+	 * or UNION, which the collation serves as well.
 	 */
 	public static @Nullable String result(Value value) {
 		return (isChar(value) && value.inner() != null) ? "(" + padded(value) + ") COLLATE RTRIM" : null;
@@ -92,18 +99,19 @@ public final class CharValues {
 	}
 
 	/**
-	 * Return the condition by which an index finds the rows for a LIKE that
-	 * {@link #needsBlanks}, or {@code null}.
+	 * Return a wider pattern that needs no blanks, by which an index finds the rows for a
+	 * LIKE that does, or {@code null}. For {@code 'AB _'}, it is {@code 'AB%'}.
 	 */
-	public static @Nullable String withPrefix(Context context, Expression.Like like, Value rows, Value pattern,
+	public static @Nullable Value start(Context context, Expression.Like like, Value rows, Value pattern,
 			@Nullable Value escape) throws SQLException {
-		boolean isPlain = like.operator().equals("LIKE") && !like.negated() && pattern.known() != null
-				&& (escape == null || escape.text() instanceof String text && text.matches("[\\\\!]?"));
-		if (!isPlain || !rows.isIndexedColumn() || context.isInSchema()) {
+		if (!like.operator().equals("LIKE") || pattern.known() == null || !rows.isIndexedColumn()
+				|| escape != null && !(escape.text() instanceof String text && text.matches("[\\\\!]?"))) {
 			return null;
 		}
-		return rows.sql() + " GLOB " + context.derive(pattern,
-				(given) -> AFTER_PREFIX.matcher(TypedText.plain(given).toString()).replaceFirst("") + "*");
+		return Value.of(
+				context.derive(pattern,
+						(given) -> AFTER_PREFIX.matcher(TypedText.plain(given).toString()).replaceFirst("") + "%"),
+				Kind.TEXT);
 	}
 
 }
