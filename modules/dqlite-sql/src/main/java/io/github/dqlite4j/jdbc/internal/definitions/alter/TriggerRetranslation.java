@@ -94,14 +94,15 @@ final class TriggerRetranslation {
 				&& (old.kind() != type.kind() || old.scale() != type.scale());
 		boolean days = old.kind().isTemporal() && type.kind().isTemporal()
 				&& isDate != (type.kind() == SqlType.Kind.DATE);
-		if (!decimals && !days && !change.isOfWidth()) {
+		boolean form = old.form() != type.form();
+		if (!decimals && !days && !form && !change.isOfWidth()) {
 			return null;
 		}
 		if (StoredCalculations.hasAny(stored, isDate ? CUTS_TIME : ROUNDS)) {
 			throw change.refusal("trigger " + trigger.name(), "which an earlier release has stored for the old type");
 		}
-		// as it is stored, it would compare texts with numbers
-		return (change.isOfWidth() || old.isWide()) ? StoredCalculations.withoutDecimalTexts(stored) : null;
+		// as it is stored, it would miss the form, or compare texts with numbers
+		return (form || change.isOfWidth() || old.isWide()) ? StoredCalculations.withoutDecimalTexts(stored) : null;
 	}
 
 	/**
