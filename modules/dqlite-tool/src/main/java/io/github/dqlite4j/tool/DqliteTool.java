@@ -2,6 +2,7 @@ package io.github.dqlite4j.tool;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -49,6 +50,12 @@ import io.github.dqlite4j.tool.sql.SqlCommand;
 				"4:in doubt: it may or may not have been done; check before you repeat it" })
 public final class DqliteTool implements Runnable {
 
+	/**
+	 * A node says what it does. The driver would warn a conversion of the old columns
+	 * that it reads.
+	 */
+	private static final Map<String, String> LOG_LEVELS = Map.of("server", "INFO", "convert", "ERROR");
+
 	@Spec
 	private CommandSpec spec = CommandSpec.create();
 
@@ -57,8 +64,8 @@ public final class DqliteTool implements Runnable {
 	 * @param args the command and its arguments
 	 */
 	public static void main(String[] args) {
-		if (args.length > 0 && args[0].equals("server") && System.getProperty("dqlite.log.level") == null) {
-			System.setProperty("dqlite.log.level", "INFO");
+		if (args.length > 0 && LOG_LEVELS.containsKey(args[0]) && System.getProperty("dqlite.log.level") == null) {
+			System.setProperty("dqlite.log.level", LOG_LEVELS.get(args[0]));
 		}
 		System.exit(StandardStreams.connect(commandLine()).execute(args));
 	}

@@ -12,8 +12,14 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
  * @param type its new type, with a mark or collation
  * @param value what is stored in that type, as an application would write it, or
  * {@code null} if the values stay
+ * @param isFinal whether rows will get that value. Otherwise it only serves to convert an
+ * empty table
  */
-record ColumnConversion(String column, String effect, String type, @Nullable String value) {
+record ColumnConversion(String column, String effect, String type, @Nullable String value, boolean isFinal) {
+
+	ColumnConversion(String column, String effect, String type, @Nullable String value) {
+		this(column, effect, type, value, true);
+	}
 
 	/**
 	 * Return the action of ALTER TABLE.

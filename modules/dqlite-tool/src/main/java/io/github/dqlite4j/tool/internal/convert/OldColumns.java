@@ -89,7 +89,7 @@ final class OldColumns {
 	}
 
 	private @Nullable ColumnConversion ofType(Table table, Table.Column column) throws SQLException {
-		String value = column.generated() ? null : Quoting.name(column.name());
+		String value = (column.generated() || this.database == null) ? null : Quoting.name(column.name());
 		if (column.type().kind().isTemporal()) {
 			return this.times.of(column, this.database, this.questions);
 		}

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -79,11 +80,15 @@ final class Rehearsal implements Closeable {
 			for (SchemaObject table : before.tables()) {
 				columns.put(table.name(), oldColumns.of(before.model(table)));
 			}
-			List<Finding> kept = new ArrayList<>();
+			Map<Redefinition, Finding> kept = new LinkedHashMap<>();
 			List<Redefinition> definitions = effective(Redefinitions.in(before, columns, database), columns, copy,
 					kept);
 			List<TablePlan> tables = convert(before, columns, definitions, copy);
-			return new Plan(before, Schema.read(copy), tables, oldColumns.questions(), kept);
+			Schema after = Schema.read(copy);
+			List<Finding> obstacles = new ArrayList<>(oldColumns.questions());
+			obstacles.addAll(Redefinitions.oldWriters(before, after,
+					kept.keySet().stream().map(Redefinition::subject).collect(Collectors.toSet()), tables));
+			return new Plan(before, after, tables, obstacles, List.copyOf(kept.values()));
 		}
 	}
 
@@ -103,7 +108,8 @@ final class Rehearsal implements Closeable {
 	 * as it was.
 	 */
 	private static List<Redefinition> effective(List<Redefinition> candidates,
-			Map<String, List<ColumnConversion>> columns, Statements copy, List<Finding> kept) throws SQLException {
+			Map<String, List<ColumnConversion>> columns, Statements copy, Map<Redefinition, Finding> kept)
+			throws SQLException {
 		Savepoint start = copy.connection().setSavepoint();
 		for (String table : candidates.isEmpty() ? Set.<String>of() : columns.keySet()) {
 			String alteration = alteration(table, actions(table, columns, List.of()));
@@ -123,12 +129,12 @@ final class Rehearsal implements Closeable {
 		for (String table : candidates.stream().map(Redefinition::table).distinct().toList()) {
 			List<Redefinition> own = candidates.stream().filter((each) -> each.table().equals(table)).toList();
 			// most tables have none, which one attempt shows
-			List<Finding> refusal = new ArrayList<>();
+			Map<Redefinition, Finding> refusal = new HashMap<>();
 			boolean hasOld = changesAnything(Redefinition.together(table, own), converted, copy, refusal)
 					|| !refusal.isEmpty();
 			for (Redefinition candidate : own) {
 				if (candidate.isUnknown()) {
-					kept.add(kept(candidate, "Drop it, and define it again"));
+					kept.put(candidate, kept(candidate, "Drop it, and define it again"));
 				}
 				else if (hasOld && changesAnything(candidate, converted, copy, kept)) {
 					effective.add(candidate);
@@ -143,8 +149,8 @@ final class Rehearsal implements Closeable {
 	 * Try one definition by itself, and undo that.
 	 * @param kept receives it if the driver refuses it
 	 */
-	private static boolean changesAnything(Redefinition definition, Schema before, Statements copy, List<Finding> kept)
-			throws SQLException {
+	private static boolean changesAnything(Redefinition definition, Schema before, Statements copy,
+			Map<Redefinition, Finding> kept) throws SQLException {
 		Savepoint start = copy.connection().setSavepoint();
 		try {
 			for (String sql : Stream
@@ -161,7 +167,8 @@ final class Rehearsal implements Closeable {
 			if (!Statements.isRefusal(ex)) {
 				throw ex;
 			}
-			kept.add(kept(definition, ex.getMessage() + ". Drop it, and define it again").withState(ex.getSQLState()));
+			kept.put(definition,
+					kept(definition, ex.getMessage() + ". Drop it, and define it again").withState(ex.getSQLState()));
 			return false;
 		}
 		finally {
@@ -227,7 +234,7 @@ final class Rehearsal implements Closeable {
 			throws SQLException {
 		Map<String, String> values = new LinkedHashMap<>();
 		for (ColumnConversion column : columns) {
-			if (column.value() != null) {
+			if (column.value() != null && column.isFinal()) {
 				Savepoint start = copy.connection().setSavepoint();
 				alter(table, "ALTER TABLE main." + Quoting.name(table) + " ADD " + NEW_COLUMN + " " + column.type(),
 						copy);

@@ -83,8 +83,8 @@ final class TimeOptions {
 		}
 		Use use = new Use(Objects.requireNonNullElse(attribute, Attribute.NONE), Boolean.TRUE.equals(this.utcDefaults));
 		return new ColumnConversion(column.name(), "gets the times that PostgreSQL would have",
-				TimeConversion.type(column),
-				(database == null || column.generated() || question != null) ? null : times.value(column, use));
+				TimeConversion.type(column), column.generated() ? null : times.value(column, use),
+				database != null && question == null);
 	}
 
 	private @Nullable String question(Table.Column column, TimeConversion times, Statements database)

@@ -263,6 +263,35 @@ class ConvertCommandTests {
 	}
 
 	@Test
+	void noTriggerGoesOnWritingOldForms() throws Exception {
+		writeVerbatim(
+				"""
+						create table sale (price numeric(6,2));
+						create table log (doc JSON_Text, total numeric(6,2));
+						create view docs as select doc from log;
+						create trigger through instead of insert on docs begin insert into log (doc) values ('[' || new.doc || ',2]'); end;
+						create trigger logged after insert on sale begin insert into log values ('[1,2]', round((new.price) * (2), 2)); end""");
+		assertThat(stopped()).contains("sale: the trigger logged would go on writing old forms into log");
+		Sql.execute(node.url(), "drop trigger logged",
+				"create trigger logged after insert on sale begin insert into log values ('[1,2]', new.price * 2); end");
+		apply();
+		Sql.execute(node.url(), "insert into sale values (1)", "insert into docs values ('3')");
+		assertThat(stored("select doc from log")).containsExactly("[1, 2]", "[3, 2]");
+	}
+
+	@Test
+	void tableWithOddNamesAndNoRowId() throws Exception {
+		writeVerbatim("""
+				create table "o""dd `t" ("a'b" char(3), rowid text, loud text as (upper("a'b") || '!') stored,
+				size int as (length(loud)), primary key ("a'b", rowid) on conflict replace) without rowid;
+				insert into "o""dd `t" values ('é ', 'r'), ('é', 'r')""");
+		assertThat(stopped()).contains("would repeat the unique key (a'b, rowid)", "a'b='é ', rowid='r': 3 becomes 2");
+		writeVerbatim("delete from \"o\"\"dd `t\" where size = 2");
+		apply();
+		assertThat(stored("select * from \"o\"\"dd `t\"")).containsExactly("é|r|É!|2");
+	}
+
+	@Test
 	void namesTheRowsThatWouldLoseTheirParent() throws Exception {
 		writeVerbatim("""
 				create table country (code char(3) primary key);
