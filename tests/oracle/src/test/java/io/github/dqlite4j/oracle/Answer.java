@@ -11,11 +11,6 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
-
 /**
  * What a database says to a case: rows, or an exception.
  *
@@ -31,11 +26,6 @@ record Answer(List<List<String>> rows, String state, String message) {
 	static final String APPROXIMATE = "~";
 
 	private static final Pattern NUMBER = Pattern.compile("~?-?\\d+(\\.\\d+)?(E-?\\d+)?");
-
-	private static final JsonMapper JSON = JsonMapper.builder()
-		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-		.enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-		.build();
 
 	static Answer of(List<List<String>> rows, boolean ordered) {
 		return new Answer(ordered ? rows : rows.stream().sorted(Comparator.comparing(Answer::sortKey)).toList(), null,
@@ -91,21 +81,9 @@ record Answer(List<List<String>> rows, String state, String message) {
 			return time.toInstant().toString();
 		}
 		if (value instanceof String text) {
-			return (type == Type.JSON) ? document(text) : "'" + text + "'";
+			return (type == Type.JSON) ? "json " + text : "'" + text + "'";
 		}
 		return String.valueOf(value);
-	}
-
-	/**
-	 * See {@link Difference#JSON_TEXT}.
-	 */
-	private static String document(String text) {
-		try {
-			return "json " + JSON.writeValueAsString(JSON.readValue(text, Object.class));
-		}
-		catch (JacksonException ex) {
-			return "no json " + text;
-		}
 	}
 
 	boolean isRefusal() {

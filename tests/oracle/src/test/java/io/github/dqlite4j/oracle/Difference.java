@@ -47,12 +47,6 @@ enum Difference {
 	DOUBLES,
 
 	/**
-	 * JSON is kept as it is written. Answers are compared without spaces and the order of
-	 * keys, and {@code =} gets only documents that have one spelling.
-	 */
-	JSON_TEXT,
-
-	/**
 	 * An exact half of a calculated time is rounded up. PostgreSQL rounds it down before
 	 * the year 2000.
 	 */

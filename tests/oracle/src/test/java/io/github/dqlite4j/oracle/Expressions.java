@@ -218,8 +218,8 @@ class Expressions {
 	}
 
 	private Node member() {
-		return Node.of(TEXT, "(§ " + this.dice.of("->> 'n'", "->> 's'", "->> 'ok'", "-> 'o' ->> 'n'", "->> 1") + ")",
-				column(JSON));
+		return Node.of(TEXT, "(§ " + this.dice.of("->> 'n'", "->> 's'", "->> 'ok'", "-> 'o' ->> 'n'", "->> 1", "->> 0",
+				"->> 'o'", "::text") + ")", column(JSON));
 	}
 
 	Node time(Type type, int depth) {
@@ -324,8 +324,7 @@ class Expressions {
 					this.values.spell(TEXT, this.dice.of("5", "true", "1.10", "10", "Müller", "9")));
 			case 2 ->
 				Node.of(BOOLEAN, "(cast(§ ->> 'n' as numeric(10,2)) " + comparison() + " §)", column(JSON), number(0));
-			case 3 -> Node.of(BOOLEAN, "(§ = §)", column(JSON),
-					this.values.spell(JSON, this.values.documentWithOneSpelling()));
+			case 3 -> Node.of(BOOLEAN, "(§ = §)", column(JSON), this.values.any(JSON));
 			case 4 -> Node.of(BOOLEAN, "(§ " + comparison() + " '" + this.dice.of("10", "0.10", "19.99") + "')",
 					typed(DECIMAL, 1));
 			default -> Node.of(BOOLEAN, "((§, a.id) " + comparison() + " (§, 3))", column(type), this.values.any(type));

@@ -15,8 +15,6 @@ import java.util.TimeZone;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.testing.RestoresTimeZone;
-import io.github.dqlite4j.testing.SharedNode;
 import org.hibernate.SessionFactory;
 import org.hibernate.StatelessSession;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -27,6 +25,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+import io.github.dqlite4j.testing.RestoresTimeZone;
+import io.github.dqlite4j.testing.SharedNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,6 +44,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 @TestMethodOrder(MethodOrderer.MethodName.class)
 @Tag("slow")
 class HqlFunctionTests {
+
+	private static final JsonMapper JSON = JsonMapper.builder()
+		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		.enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+		.build();
 
 	private static final Path ANSWERS = Path.of("src", "test", "resources", "hql-functions.tsv");
 
@@ -159,7 +169,8 @@ class HqlFunctionTests {
 
 	/**
 	 * Leave out the class of a time, which {@code FunctionTypeTests} checks for the
-	 * functions that PostgreSQL's dialect does not know, and the blanks of JSON.
+	 * functions that PostgreSQL's dialect does not know, and the blanks of JSON, which a
+	 * calculated {@code json} lacks.
 	 */
 	private static String cell(@Nullable Object value) {
 		if (value == null) {
@@ -167,8 +178,15 @@ class HqlFunctionTests {
 		}
 		Object plain = (value instanceof LocalDateTime time) ? time.atZone(ZoneId.systemDefault()).toInstant()
 				: (value instanceof Date date) ? date.toLocalDate() : value;
-		boolean json = value instanceof String text && text.matches("[\\[{].*");
-		return Answer.cell(plain, json ? Type.JSON : Type.TEXT);
+		if (value instanceof String text && text.matches("[\\[{].*")) {
+			try {
+				return Answer.cell(JSON.writeValueAsString(JSON.readValue(text, Object.class)), Type.JSON);
+			}
+			catch (JacksonException ex) {
+				return "no json " + text;
+			}
+		}
+		return Answer.cell(plain, Type.TEXT);
 	}
 
 	private static @Nullable String deviation(Answer expected, Answer actual) {

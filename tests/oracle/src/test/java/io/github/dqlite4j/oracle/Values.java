@@ -40,8 +40,8 @@ final class Values {
 			"2024-10-27", "2024-03-10", "2024-11-03", "2023-12-31", "2024-01-01", "1969-12-31", "2040-07-15");
 
 	private static final List<String> DOCUMENTS = List.of("{\"n\": 5, \"s\": \"Müller\", \"ok\": true}",
-			"{\"n\":5,\"ok\":true,\"s\":\"Müller\"}", "{\"n\": 1.10, \"s\": \"10\", \"ok\": false}",
-			"{\"n\": 10, \"s\": null}", "{\"n\": -0.5, \"o\": {\"n\": 9}}", "{}", "[1, 2.50]", "7", "\"anna\"");
+			"{\"n\":5.0,\"ok\":true,\"s\":\"M\\u00fcller\"}", "{\"n\": 1.10, \"s\": \"10\", \"ok\": false}",
+			"{\"n\": 1.0E1, \"s\": null}", "{\"n\": -0.5, \"o\": {\"n\": 9}}", "{}", "[1, 2.50]", "7", "\"anna\"");
 
 	private final Dice dice;
 
@@ -83,13 +83,6 @@ final class Values {
 
 	Node literal(Type type) {
 		return literal(type, next(type));
-	}
-
-	/**
-	 * See {@link Difference#JSON_TEXT}.
-	 */
-	String documentWithOneSpelling() {
-		return this.dice.among(DOCUMENTS.subList(2, DOCUMENTS.size()));
 	}
 
 	Node spell(Type type, Object value) {

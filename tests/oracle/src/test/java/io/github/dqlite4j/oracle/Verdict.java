@@ -37,11 +37,6 @@ record Verdict(Outcome outcome, String detail) {
 		if (verdict.outcome() != Outcome.DIFFERENT) {
 			return verdict;
 		}
-		Node statement = question.subject();
-
-		if (hasOperand(statement, "nullif(", Type.JSON)) {
-			return meant(Difference.JSON_TEXT);
-		}
 		return roundsHalfBefore2000(scenario, question) ? meant(Difference.HALF_BEFORE_2000) : verdict;
 	}
 
@@ -68,11 +63,6 @@ record Verdict(Outcome outcome, String detail) {
 				? new Verdict(Outcome.BOTH_REFUSE,
 						state.equals(actual.state()) ? state : state + " as " + actual.state())
 				: new Verdict(Outcome.REFUSED, actual.state() + " " + general(actual.message()));
-	}
-
-	private static boolean hasOperand(Node statement, String operation, Type type) {
-		return statement.all()
-			.anyMatch((node) -> node.template().startsWith(operation) && node.children().get(0).type() == type);
 	}
 
 	/**
