@@ -109,7 +109,7 @@ class FunctionTests {
 			day(date 2026-11-20)                       ; 20
 			extract(hour from {dt})                    ; 12
 			extract(minute from {dt})                  ; 13
-			extract(second from {dt})                  ; 14.123457
+			extract(second from {dt})                  ; 14.123456
 			extract(nanosecond from {dt})              ; 14123456000
 			extract(quarter from {dt})                 ; 4
 			extract(week from date 2026-01-01)         ; 1

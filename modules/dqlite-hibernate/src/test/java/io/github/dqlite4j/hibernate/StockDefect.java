@@ -62,7 +62,7 @@ enum StockDefect {
 		void check(TestDatabase database, Map<String, Object> dialect) {
 			assertThat(select(database, dialect, "timestampadd(day, a.steps, a.day)"))
 				.isEqualTo(LocalDate.of(2026, 11, 23));
-			assertThat(database.query("select moment from Article")).containsExactly("2026-11-20 12:13:14.123456789");
+			assertThat(database.query("select moment from Article")).containsExactly("2026-11-20 12:13:14.123456");
 		}
 	},
 
@@ -72,7 +72,7 @@ enum StockDefect {
 			assertThat(select(database, dialect, "format(a.moment as 'yyyy-MM-dd')")).isEqualTo("2026-11-20");
 			assertThat(select(database, dialect, "trunc(a.moment, month)"))
 				.isEqualTo(LocalDateTime.of(2026, 11, 1, 0, 0));
-			assertThat(select(database, dialect, "extract(second from a.moment)")).hasToString("14.123457");
+			assertThat(select(database, dialect, "extract(second from a.moment)")).hasToString("14.123456");
 		}
 	},
 

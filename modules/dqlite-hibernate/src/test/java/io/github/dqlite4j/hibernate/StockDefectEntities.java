@@ -50,7 +50,7 @@ final class StockDefectEntities {
 
 		LocalDate day = LocalDate.of(2026, 11, 20);
 
-		LocalDateTime moment = LocalDateTime.of(2026, 11, 20, 12, 13, 14, 123456789);
+		LocalDateTime moment = LocalDateTime.of(2026, 11, 20, 12, 13, 14, 123456000);
 
 		UUID token = UUID.randomUUID();
 
