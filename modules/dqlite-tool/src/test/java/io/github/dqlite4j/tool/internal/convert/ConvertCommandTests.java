@@ -314,6 +314,19 @@ class ConvertCommandTests {
 	}
 
 	@Test
+	void definitionsThatCompareOrCastTextsFindTodaysValues() throws Exception {
+		writeVerbatim(
+				"""
+						create table seat (n int, active boolean check (active in ('Y', 'N')), size text check (cast(size as integer) < 99));
+						create unique index taken on seat (n) where active = 'Y';
+						insert into seat values (1, 'Y', '1'), (1, 'N', '2')""");
+		apply();
+		assertThat(stored("select +active from seat")).containsExactly("1", "0");
+		assertRefused("insert into seat values (1, true, '3')", "23505");
+		assertRefused("insert into seat values (2, true, '3x')", "22P02");
+	}
+
+	@Test
 	void numericJsonColumnsKeepTheirTextsAfterwards() throws Exception {
 		writeVerbatim("create table setting (a json, b jsonb); insert into setting values ('1.5', '2.5')");
 		apply();
