@@ -15,8 +15,8 @@ public final class IpAddresses {
 
 	private static final int V6_BYTES = 16;
 
-	private static final Pattern V4 = Pattern
-		.compile("%1$s(\\.%1$s){3}".formatted("(25[0-5]|(2[0-4]|1\\d|[1-9])?\\d)"));
+	/** An IPv4 address as PostgreSQL prints it. */
+	static final Pattern V4 = Pattern.compile("%1$s(\\.%1$s){3}".formatted("(25[0-5]|(2[0-4]|1\\d|[1-9])?\\d)"));
 
 	private static final Pattern V6 = Pattern.compile("\\p{XDigit}*+:[\\p{XDigit}:]++");
 

@@ -65,6 +65,9 @@ public final class NetworkAddress {
 	 * @param value a text, or one of the {@linkplain IpAddresses forms of Hibernate}
 	 */
 	public static Object inet(Object value, @Nullable String name) throws SQLException {
+		if (value instanceof String text && IpAddresses.V4.matcher(text).matches()) {
+			return text;
+		}
 		NetworkAddress address = parse(IpAddresses.text(value), false);
 		Object result = (address == null) ? NO_ADDRESS
 				: text(address.bytes) + ((address.mask < address.bytes.length * Byte.SIZE) ? "/" + address.mask : "");

@@ -105,8 +105,8 @@ public final class ColumnTypes {
 		String name = EnumColumn.name(type.declared());
 		return new StoredType((name != null) ? EnumColumn.type(name + " of both sides") : type.declared(),
 				List.copyOf(labels), type.collation(), type.keepsCapitals(),
-				// a side may have its documents as they were written
-				(type.form() == StoredForm.JSONB) ? StoredForm.NONE : type.form());
+				// a side may have its values as they were written
+				(type.form() == StoredForm.JSONB || type.form().isSimple()) ? StoredForm.NONE : type.form());
 	}
 
 	/**
