@@ -123,10 +123,8 @@ public final class JsonParts {
 	 * column, literal or parameter has one, but the cast of a text may.
 	 */
 	private static Value readable(Context context, Value document) {
-		Expression node = document.origin().node();
-		boolean isPart = node != null && node.bare() instanceof Expression.Binary;
-		return (!document.is(Kind.JSON) || document.type().isJsonb() || document.column() != null || isPart) ? document
-				: document.withSql(JsonbTexts.withUniqueKeys(context, document.sql(), null));
+		return (!document.is(Kind.JSON) || document.type().isJsonb() || document.column() != null || isPart(document))
+				? document : document.withSql(JsonbTexts.withUniqueKeys(context, document.sql(), null));
 	}
 
 	/**
@@ -160,13 +158,18 @@ public final class JsonParts {
 	 */
 	private static Table.@Nullable Column source(Context context, Value document) {
 		Expression whole = document.origin().node();
-		if (document.column() != null || whole == null || !(whole.bare() instanceof Expression.Binary)) {
+		if (whole == null || !isPart(document)) {
 			return document.column();
 		}
 		while (whole.bare() instanceof Expression.Binary step && step.operator().equals("->")) {
 			whole = step.left();
 		}
 		return context.analysis().of(whole).column();
+	}
+
+	private static boolean isPart(Value document) {
+		Expression node = document.origin().node();
+		return node != null && node.bare() instanceof Expression.Binary step && step.operator().equals("->");
 	}
 
 	private static boolean hasText(Context context, Value document) {
@@ -210,7 +213,7 @@ public final class JsonParts {
 	 * then need not look for one either.
 	 */
 	private static String container(Value document) {
-		Value plain = JsonbTexts.lacksForm(document) ? document.inner() : null;
+		Value plain = isPart(document) ? document.inner() : null;
 		return ((plain != null) ? plain : document).sql();
 	}
 

@@ -4,14 +4,16 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Changes a document at a literal path such as <code>'{a,0}'</code>. Unlike
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Where SQLite leaves a document unchanged, PostgreSQL may fail: if it is a scalar, or
  * has an array where the path has a key. So <code>doc #- '{a}'</code> becomes
- * {@code json_remove(CASE WHEN … THEN failure … ELSE doc END, '$.a')}.
+ * {@code json_remove(doc, CASE WHEN … THEN failure … ELSE '$.a' END)}.
  */
 public final class LiteralPath {
 
@@ -55,21 +57,30 @@ public final class LiteralPath {
 				+ (isPosition(this.steps.get(last)) ? ") IN ('object', 'array')" : ") = 'object'");
 		String allowed = (creates != null) ? " AND ((" + creates + ") OR json_type(" + sql + ", " + path + ") NOTNULL)"
 				: "";
-		return Value
-			.of("CASE WHEN (%2$s) IS NULL THEN NULL WHEN %3$s THEN json_set(%1$s, %4$s, json(%2$s)) ELSE %5$s END"
-				.formatted(sql, value, fits + allowed, path, checked(document, "jsonb_set", creates)), Kind.JSON);
+		return Value.of(
+				"CASE WHEN (%2$s) IS NULL THEN NULL WHEN %3$s THEN json_set(%1$s, %4$s, json(%2$s)) ELSE %5$s END"
+					.formatted(sql, value, fits + allowed, path, checked(document, "jsonb_set", creates, null)),
+				Kind.JSON);
 	}
 
 	/**
-	 * Translate {@code #-}.
+	 * Translate {@code #-}. A removal makes no array or scalar of anything, so each path
+	 * of a chain is checked against its first document, which is the inner value of the
+	 * result.
 	 */
 	public Value delete(Value document) throws SQLException {
 		if (!JsonSql.isPlainPath(this.literal) || positions() > 0) {
 			throw Unsupported.of("The operator #- with a path that is no literal of plain keys",
 					"Write json_remove(document, '$.key[0]')");
 		}
-		return Value.of("json_remove(" + checked(document, "the operator #-", "0") + ", "
-				+ path(document.sql(), this.steps.size()) + ")", Kind.JSON);
+		Expression node = document.origin().node();
+		Value earlier = (node != null && node.bare() instanceof Expression.Call call
+				&& call.name().equals("JSONB_DELETE_PATH")) ? document.inner() : null;
+		Value first = (earlier != null) ? earlier : document;
+		String path = path(document.sql(), this.steps.size());
+		return Value
+			.of("json_remove(" + document.sql() + ", " + checked(first, "the operator #-", "0", path) + ")", Kind.JSON)
+			.around(first);
 	}
 
 	private long positions() {
@@ -98,10 +109,11 @@ public final class LiteralPath {
 	/**
 	 * Return the document, or fail if the path does not fit it. A calculated one is named
 	 * first where that is possible, or nested changes would multiply it.
+	 * @param result what to return instead of the document, or {@code null}
 	 */
-	private String checked(Value document, String user, @Nullable String creates) {
+	private String checked(Value document, String user, @Nullable String creates, @Nullable String result) {
 		if (!this.context.isQueryOrWrite()) {
-			return document.sql();
+			return (result != null) ? result : document.sql();
 		}
 		boolean named = !this.context.target().isInTable() && document.column() == null
 				&& !document.origin().isBoundToRows();
@@ -123,8 +135,8 @@ public final class LiteralPath {
 			.failure(SqlState.INVALID_TEXT_REPRESENTATION,
 					"The path of " + user + " has a key where the document has an array. Ask jsonb_typeof first");
 		String checked = "CASE WHEN json_type(" + sql + ") NOT IN ('object', 'array') THEN " + ofScalar
-				+ (arrays.isEmpty() ? "" : " WHEN " + String.join(" OR ", arrays) + " THEN " + ofArray) + " ELSE " + sql
-				+ " END";
+				+ (arrays.isEmpty() ? "" : " WHEN " + String.join(" OR ", arrays) + " THEN " + ofArray) + " ELSE "
+				+ ((result != null) ? result : sql) + " END";
 		return named ? "(SELECT " + checked + " FROM (SELECT " + document.sql() + " AS " + sql + "))" : checked;
 	}
 
