@@ -51,6 +51,16 @@ static bool describe(sqlite3_value *value, struct java_value *described)
 	}
 }
 
+/*
+ * SQLite keeps no journal for a statement that changes one row, and calculates the old entries of its indexes while it removes them. After
+ * a usual error there, half of the row would stay in the transaction. This code makes SQLite roll that back.
+ */
+static void run_short(sqlite3_context *context, const char *message, int size)
+{
+	sqlite3_result_error(context, message, size);
+	sqlite3_result_error_code(context, SQLITE_FULL);
+}
+
 static void answer(sqlite3_context *context, const struct java_value *result)
 {
 	switch (result->type) {
@@ -71,8 +81,11 @@ static void answer(sqlite3_context *context, const struct java_value *result)
 	case JAVA_ERROR:
 		sqlite3_result_error(context, result->bytes, (int)result->size);
 		break;
+	case JAVA_SHORTAGE:
+		run_short(context, result->bytes, (int)result->size);
+		break;
 	default:
-		sqlite3_result_error(context, "[53000] The JVM of the node could not run a function. Give it a larger -Xmx, and repeat the statement", -1);
+		run_short(context, "[53000] The JVM of the node could not run a function. Give it a larger -Xmx, and repeat the statement", -1);
 	}
 }
 

@@ -15,8 +15,8 @@
 
 enum { JAVA_MOST_ARGUMENTS = 16, JAVA_NAME_SIZE = 48 };
 
-/* The types of a result beyond those of SQLite: there is no answer, or the bytes are the message of an error. */
-enum { JAVA_NO_ANSWER = 0, JAVA_ERROR = 6 };
+/* The types of a result beyond those of SQLite. The last two have a message. An error only depends on the arguments, and a shortage does not. */
+enum { JAVA_NO_ANSWER = 0, JAVA_ERROR = 6, JAVA_SHORTAGE = 7 };
 
 /* In place of the number of a function: copy the bytes that did not fit, or drop them if there is still no room. */
 enum { JAVA_FETCH = -1 };

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>
  * Each call is an upcall of the JDK, which is many times quicker than a callback of JNA.
  * But an upcall ends the JVM if it can't attach its thread, as when the heap is full. So
- * JNA attaches each thread first, and a failure of that only fails the statement.
+ * JNA attaches each thread first, and a failure of that is an error of the statement.
  */
 final class FunctionBridge {
 

@@ -4,12 +4,13 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.values.JavaFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the engine's calls of the functions of a {@link FunctionBridge}. Arguments and
@@ -39,6 +40,8 @@ final class FunctionCalls {
 	private static final int NULL = 5;
 
 	private static final int ERROR = 6;
+
+	private static final int SHORTAGE = 7;
 
 	private static final int FETCH = -1;
 
@@ -85,7 +88,8 @@ final class FunctionCalls {
 			write(function.call(values), result);
 		}
 		catch (SQLException ex) {
-			offer(new Bytes(ERROR, JavaFunction.message(ex).getBytes(StandardCharsets.UTF_8)), result);
+			offer(new Bytes((ex instanceof SQLTransientException) ? SHORTAGE : ERROR,
+					JavaFunction.message(ex).getBytes(StandardCharsets.UTF_8)), result);
 		}
 	}
 
@@ -102,7 +106,7 @@ final class FunctionCalls {
 	private static byte[] bytes(JavaFunction function, long value) throws SQLException {
 		long length = word(value + LENGTH);
 		if (length > LARGEST_ARGUMENT) {
-			throw SqlErrors.data(
+			throw new SQLTransientException(
 					"A value of " + length + " bytes is too large for " + function.name()
 							+ ", which takes a sixteenth of the heap of the leader's JVM. Give that a larger -Xmx",
 					SqlState.PROGRAM_LIMIT_EXCEEDED);

@@ -9,10 +9,6 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.jdbc.internal.SqlErrors;
-import io.github.dqlite4j.jdbc.internal.values.JavaFunction;
-import io.github.dqlite4j.testing.FreePort;
-import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -21,8 +17,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.values.JavaFunction;
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.Sql;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchException;
 
 /**
  * Tests for the engine's calls of functions in Java.
@@ -31,7 +33,14 @@ class FunctionBridgeTests {
 
 	private static final FunctionBridge bridge = new FunctionBridge(List.of(
 			new JavaFunction("same", 1, (x) -> x.value(0)), new JavaFunction("second", 2, 1, (x) -> x.valueOrNull(1)),
+			new JavaFunction("fickle", 1,
+					(x) -> (FunctionBridgeTests.mood != null) ? fail(FunctionBridgeTests.mood) : x.value(0)),
 			new JavaFunction("fails", 1, (x) -> fail(x.text(0)))));
+
+	/**
+	 * How the function {@code fickle} fails at present, or {@code null}.
+	 */
+	private static volatile String mood;
 
 	private static NativeNode node;
 
@@ -68,11 +77,33 @@ class FunctionBridgeTests {
 	@ParameterizedTest
 	@CsvSource({ "refusal, 22023", "long refusal, 22023", "bug, XX000", "type, XX000", "recursion, 54001",
 			"memory, 54000", "error, 53000" })
-	void failureEndsOnlyItsStatement(String kind, String state) throws SQLException {
+	void failureDoesNotEndTheNode(String kind, String state) throws SQLException {
 		assertThatExceptionOfType(SQLException.class)
 			.isThrownBy(() -> Sql.rows(connection, "SELECT fails('" + kind + "')"))
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo(state));
 		assertThat(Sql.number(connection, "SELECT same(7)")).isEqualTo(7);
+	}
+
+	/**
+	 * SQLite keeps no journal for the DELETE of one row, because the terms of its indexes
+	 * have been calculated before.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "bug", "recursion", "memory", "error" })
+	void failureBetweenTwoIndexesLeavesNoHalfOfARow(String kind) throws SQLException {
+		Sql.execute(connection, "DROP TABLE IF EXISTS t", "CREATE TABLE t (id INTEGER PRIMARY KEY, n)",
+				"CREATE INDEX ahead ON t (n)", "CREATE INDEX calculated ON t (fickle(n))",
+				"CREATE INDEX behind ON t (-n)", "INSERT INTO t VALUES (1, 1)");
+		try (Connection lenient = DriverManager.getConnection(url + "&abortOnError=false")) {
+			lenient.setAutoCommit(false);
+			Sql.execute(lenient, "INSERT INTO t VALUES (2, 2)");
+			mood = kind;
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> Sql.execute(lenient, "DELETE FROM t WHERE id = 1"));
+			mood = null;
+			catchException(lenient::commit);
+		}
+		assertThat(Sql.rows(connection, "PRAGMA integrity_check")).containsExactly("ok");
 	}
 
 	@Test

@@ -2,11 +2,12 @@ package io.github.dqlite4j.jdbc.internal.values;
 
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.util.Objects;
 
-import io.github.dqlite4j.jdbc.internal.SqlErrors;
-import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.SqlState;
 
 /**
  * One of the {@link JavaFunctions}.
@@ -27,7 +28,9 @@ public record JavaFunction(String name, int arity, int required, Body body) {
 
 	/**
 	 * Call the function.
-	 * @throws SQLException with a SQLState, also if the body has failed in any other way
+	 * @throws SQLTransientException if the body has failed although another call with
+	 * these values might not
+	 * @throws SQLException if it refuses the values
 	 */
 	public @Nullable Object call(@Nullable Object... values) throws SQLException {
 		for (int i = 0; i < this.required; i++) {
@@ -46,17 +49,17 @@ public record JavaFunction(String name, int arity, int required, Body body) {
 			};
 		}
 		catch (StackOverflowError ex) {
-			throw SqlErrors.data("A value is nested too deeply for " + this.name + ": give it fewer levels",
+			throw new SQLTransientException("A value is nested too deeply for " + this.name + ": give it fewer levels",
 					SqlState.STATEMENT_TOO_COMPLEX);
 		}
 		catch (OutOfMemoryError ex) {
-			throw SqlErrors.data("The heap of the node's JVM has no room for a value of " + this.name
+			throw new SQLTransientException("The heap of the node's JVM has no room for a value of " + this.name
 					+ ": use smaller values, or give it a larger -Xmx", SqlState.PROGRAM_LIMIT_EXCEEDED);
 		}
 		catch (RuntimeException ex) {
 			// its message could quote a value
-			throw SqlErrors.data("The function " + this.name + " has failed with a " + ex.getClass().getName()
-					+ ". Please report this as a bug", SqlState.INTERNAL_ERROR);
+			throw new SQLTransientException("The function " + this.name + " has failed with a "
+					+ ex.getClass().getName() + ". Please report this as a bug", SqlState.INTERNAL_ERROR);
 		}
 	}
 
