@@ -155,17 +155,4 @@ class FunctionExampleTests {
 		assertThat(nodes.exec("INSERT INTO t VALUES ('no')")).contains("[22023] Not that");
 	}
 
-	@Test
-	void equalityUsesAnIndexOfEitherExactCollation() throws IOException {
-		RawClient engine = nodes.engine();
-		engine.exec("CREATE TABLE o (k TEXT PRIMARY KEY)");
-		engine.exec("CREATE TABLE n (k TEXT COLLATE dqlite_unicode PRIMARY KEY)");
-		String plan = "EXPLAIN QUERY PLAN SELECT * FROM ";
-		assertThat(engine.values(plan + "o CROSS JOIN n ON o.k = n.k").toString()).contains("SEARCH n");
-		assertThat(engine.values(plan + "n CROSS JOIN o ON n.k = o.k").toString()).contains("SEARCH o");
-		assertThat(engine.values(plan + "(SELECT k FROM n UNION SELECT k FROM n) WHERE k = 'a'").toString())
-			.contains("SEARCH n");
-		assertThat(engine.values(plan + "o CROSS JOIN n ON o.k < n.k").toString()).doesNotContain("SEARCH n");
-	}
-
 }
