@@ -15,10 +15,10 @@ import io.github.dqlite4j.tool.internal.findings.Finding;
  * @param before the schema as it is
  * @param after the schema as the {@link Rehearsal} has left it
  * @param tables all tables of the application, also those that stay as they are
- * @param obstacles what stops it, other than rows
+ * @param questions what the owner has yet to say
  * @param kept the old definitions that can't be translated, and so stay
  */
-public record Plan(Schema before, Schema after, List<TablePlan> tables, List<Finding> obstacles, List<Finding> kept) {
+public record Plan(Schema before, Schema after, List<TablePlan> tables, List<Finding> questions, List<Finding> kept) {
 
 	/**
 	 * Return the names of the tables and views with old columns or definitions. This

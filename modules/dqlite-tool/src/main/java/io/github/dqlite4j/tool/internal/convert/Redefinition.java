@@ -1,8 +1,12 @@
 package io.github.dqlite4j.tool.internal.convert;
 
 import java.util.List;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 
 /**
@@ -36,6 +40,23 @@ record Redefinition(String table, String subject, List<String> before, List<Stri
 		return new Redefinition(table, "definitions", all.stream().flatMap((each) -> each.before.stream()).toList(),
 				all.stream().flatMap((each) -> each.actions.stream()).toList(),
 				all.stream().flatMap((each) -> each.after.stream()).toList());
+	}
+
+	/**
+	 * Return the one ALTER TABLE for some actions, or {@code null} if there are none.
+	 */
+	static @Nullable String alteration(String table, List<String> actions) {
+		return actions.isEmpty() ? null : "ALTER TABLE main." + Quoting.name(table) + " " + String.join(", ", actions);
+	}
+
+	/**
+	 * Return the statements for it alone.
+	 */
+	List<String> statements() {
+		return Stream
+			.of(this.before.stream(), Stream.ofNullable(alteration(this.table, this.actions)), this.after.stream())
+			.flatMap((statements) -> statements)
+			.toList();
 	}
 
 	boolean isUnknown() {

@@ -4,20 +4,15 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.definitions.alter.OldDefinitions;
-import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.indexes.OldIndexes;
-import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TriggerOrigin;
 import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
-import io.github.dqlite4j.jdbc.internal.schema.TriggerWrites;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.tool.internal.findings.Finding;
 
 /**
  * Says which definitions may have the rules of an earlier release, and how to define them
@@ -69,38 +64,6 @@ final class Redefinitions {
 			}
 		}
 		return all;
-	}
-
-	/**
-	 * Return the obstacles among the triggers that keep their old rules: they would write
-	 * old forms into a converted column.
-	 * @param kept the subjects of the definitions that can't be translated
-	 */
-	static List<Finding> oldWriters(Schema before, Schema after, Set<String> kept, List<TablePlan> tables) {
-		List<Finding> writers = new ArrayList<>();
-		for (SchemaObject trigger : before.objects()) {
-			if (trigger.is("trigger") && kept.contains(Definitions.subject(trigger)) && after.has(trigger)) {
-				tables.stream()
-					.filter((table) -> writesForms(trigger.sql(), table))
-					.forEach(
-							(table) -> writers.add(
-									new Finding("trigger", trigger.table(), null,
-											(_) -> "the trigger " + trigger.name()
-													+ " would go on writing old forms into " + table.name())
-										.withAdvice("Drop it, and define it again")));
-			}
-		}
-		return writers;
-	}
-
-	/**
-	 * An INSERT need not name the columns that it fills.
-	 */
-	private static boolean writesForms(String trigger, TablePlan table) {
-		return ObjectName.isAmong(table.name(), TriggerWrites.tablesOf(trigger)) && table.values()
-			.keySet()
-			.stream()
-			.anyMatch((column) -> ColumnChange.mentions(trigger, column) || ColumnChange.mentions(trigger, "INTO"));
 	}
 
 	/**

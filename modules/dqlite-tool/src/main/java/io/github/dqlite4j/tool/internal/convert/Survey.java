@@ -40,7 +40,7 @@ final class Survey {
 		this.database = database;
 		this.plan = plan;
 		this.examples = examples;
-		this.obstacles.addAll(plan.obstacles());
+		this.obstacles.addAll(plan.questions());
 	}
 
 	/**

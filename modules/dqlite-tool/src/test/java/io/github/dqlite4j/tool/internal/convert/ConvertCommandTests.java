@@ -236,29 +236,29 @@ class ConvertCommandTests {
 
 	@Test
 	void parentsAndChildrenConvertTogetherWithoutTriggers() throws Exception {
-		writeOld("create table child_first (id int primary key)",
-				"create table country (code char(3) primary key, changed timestamptz, ref uuid unique)",
-				"""
-						create table city (id bigserial primary key, country char(3) references country on delete cascade,
-						ref uuid references country (ref) on update set null)""",
-				"create table audit (what text)", """
-						create function touch() returns trigger as $$ begin new.changed = now(); return new; end $$
-						language plpgsql""",
+		writeVerbatim("create table border (country char(3) references country)");
+		writeOld("create table country (code char(3) primary key, changed timestamptz, ref uuid unique)", """
+				create table city (id bigserial primary key, country char(3) references country on delete cascade,
+				ref uuid references country (ref) on update set null)""", "create table audit (what text)", """
+				create function touch() returns trigger as $$ begin new.changed = now(); return new; end $$
+				language plpgsql""",
 				"create trigger touch before update on country for each row execute function touch()");
 		writeVerbatim(
 				"""
-						insert into country values ('D ', '2020-01-01 00:00:00.000000000Z', 'A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11');
+								insert into country values ('D ', '2020-01-01 00:00:00.000000000Z', 'A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11');
+								insert into border select code from country;
 						insert into city select 7, code, ref from country;
-						create trigger second after update on country begin insert into audit values ('second'); end;
-						create trigger first after update on country begin insert into audit values ('first'); end;
-						create trigger gone after delete on city begin insert into audit values ('deleted'); end;
-						create trigger came after insert on city begin insert into audit values ('inserted'); end""");
+								create trigger second after update on country begin insert into audit values ('second'); end;
+								create trigger first after update on country begin insert into audit values ('first'); end;
+								create trigger gone after delete on city begin insert into audit values ('deleted'); end;
+								create trigger came after insert on city begin insert into audit values ('inserted'); end""");
 		apply(IN_UTC);
 		assertThat(stored("select id, quote(country), city.ref, +changed from city join country on code = country"))
 			.containsExactly("7|'D'|a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11|2020-01-01 00:00:00.000000000Z");
 		assertThat(stored("select * from audit")).isEmpty();
 		assertThat(stored("PRAGMA foreign_key_check")).isEmpty();
-		Sql.execute(node.url(), "update country set code = code", "delete from country");
+		Sql.execute(node.url(), "update country set code = code", "delete from border where country = 'D'",
+				"delete from country");
 		assertThat(stored("select what from audit order by rowid")).containsExactly("first", "second", "deleted");
 	}
 
@@ -271,7 +271,7 @@ class ConvertCommandTests {
 						create view docs as select doc from log;
 						create trigger through instead of insert on docs begin insert into log (doc) values ('[' || new.doc || ',2]'); end;
 						create trigger logged after insert on sale begin insert into log values ('[1,2]', round((new.price) * (2), 2)); end""");
-		assertThat(stopped()).contains("sale: the trigger logged would go on writing old forms into log");
+		convert("--apply").failed(ExitStatus.FAILED, "log.doc can't be changed beside the trigger logged");
 		Sql.execute(node.url(), "drop trigger logged",
 				"create trigger logged after insert on sale begin insert into log values ('[1,2]', new.price * 2); end");
 		apply();

@@ -109,6 +109,18 @@ class VersionedConversionTests {
 	}
 
 	@Test
+	void historyFollowsTheNewKeysAndTheTriggers() throws SQLException {
+		commit("main",
+				"create trigger named after insert on item begin update item set name = 'none' where id = new.id and name like ''; end");
+		commit("main", "update item set name = 'é'");
+		convert("--apply").ok();
+		Sql.execute(url("main"), "insert or replace into item (id, name) values (2, 'É')",
+				"insert into item (id, name) values (3, '')");
+		assertThat(Sql.rows(url("main"), "select id, name from item order by id")).containsExactly("2|É", "3|none");
+		assertThat(Sql.rows(url("main"), "select id, name from item as of 'HEAD'")).containsExactly("1|é");
+	}
+
+	@Test
 	void obstacleOnOneBranchStopsAll() throws SQLException {
 		commit("draft", "insert into item (id, code) values (2, 'a')");
 		assertThat(convert("--apply", "--json").failed(ExitStatus.FAILED, "Nothing was changed").json().valueStream())

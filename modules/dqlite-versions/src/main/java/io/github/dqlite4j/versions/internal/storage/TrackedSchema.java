@@ -16,11 +16,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.definitions.rebuild.TableEdit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
-import io.github.dqlite4j.jdbc.internal.definitions.rebuild.TableEdit;
-import io.github.dqlite4j.jdbc.internal.schema.TriggerWrites;
 
 /**
  * Tracks the tables of a database while they are created, changed and dropped.
@@ -355,7 +353,7 @@ public final class TrackedSchema {
 		Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		created.stream()
 			.filter((object) -> object.type().equals("index") || object.type().equals("trigger")
-					&& TriggerWrites.tablesOf(object.sql()).stream().anyMatch(object.table()::equalsIgnoreCase))
+					&& VirtualTable.writtenBy(object.sql()).stream().anyMatch(object.table()::equalsIgnoreCase))
 			.forEach((object) -> tables.add(object.table()));
 		for (SchemaObject table : tables.isEmpty() ? Set.<SchemaObject>of() : live()) {
 			if (table.history() != 0 && tables.contains(table.name())) {

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.versions.internal.storage;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,25 @@ record VirtualTable(String name, String sql, @Nullable String content) {
 			}
 		}
 		return new VirtualTable(name, sql, null);
+	}
+
+	/**
+	 * Return the tables that the statements of a trigger write to.
+	 */
+	static List<String> writtenBy(String trigger) {
+		List<SqlToken> tokens = SqlTokens.all(trigger);
+		List<String> tables = new ArrayList<>();
+		for (int i = 1; i + 3 < tokens.size(); i++) {
+			SqlToken token = tokens.get(i);
+			boolean begins = is(tokens.get(i - 1), "begin") || is(tokens.get(i - 1), ";");
+			if (is(token, "into") || is(token, "from") && is(tokens.get(i - 1), "delete")) {
+				tables.add(tokens.get(i + 1).name());
+			}
+			else if (begins && is(token, "update")) {
+				tables.add(tokens.get(is(tokens.get(i + 1), "or") ? i + 3 : i + 1).name());
+			}
+		}
+		return tables;
 	}
 
 	private static boolean is(SqlToken token, String text) {

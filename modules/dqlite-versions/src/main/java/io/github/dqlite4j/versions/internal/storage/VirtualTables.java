@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.client.internal.Sha256;
 import io.github.dqlite4j.jdbc.DqliteResultSet;
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.schema.TriggerWrites;
 
 /**
  * Virtual tables have no triggers, and therefore no versions. An index of another table
@@ -113,7 +112,7 @@ public record VirtualTables(Database database) {
 		all().stream().filter((table) -> table.content() == null).forEach((table) -> virtual.add(table.name()));
 		for (SchemaObject trigger : definitions) {
 			List<String> written = (trigger.type().equals("trigger") && !virtual.isEmpty())
-					? TriggerWrites.tablesOf(trigger.sql()) : List.of();
+					? VirtualTable.writtenBy(trigger.sql()) : List.of();
 			if (written.stream().anyMatch(virtual::contains)) {
 				if (!virtual.containsAll(written)) {
 					throw new SQLException("Nothing was changed: the trigger '" + trigger.name() + "' writes to "
@@ -194,7 +193,7 @@ public record VirtualTables(Database database) {
 		List<VirtualTable> tables = all();
 		if (!tables.isEmpty()) {
 			this.database.strings("SELECT sql FROM vc_live WHERE type = 'trigger'")
-				.forEach((trigger) -> kept.addAll(TriggerWrites.tablesOf(trigger)));
+				.forEach((trigger) -> kept.addAll(VirtualTable.writtenBy(trigger)));
 		}
 		for (VirtualTable table : tables) {
 			boolean ownRows = table.content() == null && !kept.contains(table.name());
