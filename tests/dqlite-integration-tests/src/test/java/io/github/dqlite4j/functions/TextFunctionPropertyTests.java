@@ -2,12 +2,16 @@ package io.github.dqlite4j.functions;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Locale;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import io.github.dqlite4j.jdbc.internal.functions.RegexProgram;
+import io.github.dqlite4j.jdbc.internal.values.JavaFunction;
+import io.github.dqlite4j.jdbc.internal.values.JavaFunctions;
 import io.github.dqlite4j.jdbc.internal.values.Words;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,6 +50,24 @@ class TextFunctionPropertyTests {
 			String collate = " COLLATE dqlite_" + r.oneOf("unicode", "unicode_nocase", "citext");
 			nodes.values("SELECT ?1 < ?2" + collate + ", ?1 = ?2" + collate, start + r.text(characters, 3),
 					r.oneOf(start, start.toUpperCase(Locale.ROOT)) + r.text(characters, 3));
+		}
+	}
+
+	/**
+	 * Any SQL can call them, and so can an index on a column that holds any type.
+	 */
+	@Test
+	void functionsInJavaTakeAnyValue() throws IOException {
+		RandomValues r = this.random;
+		for (JavaFunction function : JavaFunctions.all()) {
+			String call = function.name() + "(" + String.join(", ", Collections.nCopies(function.arity(), "?")) + ")";
+			for (int i = 0; i < ROUNDS / 4; i++) {
+				Object[] values = new Object[function.arity()];
+				Arrays.setAll(values, (index) -> r.oneOf(null, r.number(), r.decimal(), r.json(2), new byte[] { 1, 65 },
+						r.text("01af.:/-é😀\" ", 12), "lower"));
+				assertThat(String.valueOf(nodes.value(call, values))).as("%s of %s", call, Arrays.deepToString(values))
+					.doesNotContain("[XX000]");
+			}
 		}
 	}
 
