@@ -187,6 +187,21 @@ class TimeRuleTests {
 	}
 
 	@Test
+	void timeThatIsCalculatedFromAColumnWithAZoneIsNotShifted(TestDatabase database) {
+		database.execute(TABLE.replace("timestamp(9)", "timestamptz"));
+		SessionFactory factory = start(database, "UTC");
+		factory.inTransaction((session) -> session.persist(new Visit(1, NOON)));
+		Timestamp next = Timestamp.valueOf(NOON.plusDays(1));
+		factory.inSession((session) -> assertThat(session
+			.createSelectionQuery(
+					"select plain + 1 day, stamp + 1 day from Visit where plain + 1 day = ?1 and stamp + 1 day = ?2",
+					Object[].class)
+			.setParameter(1, NOON.plusDays(1))
+			.setParameter(2, next)
+			.list()).containsExactly(new Object[] { NOON.plusDays(1), next }));
+	}
+
+	@Test
 	void generatedTimesAreThoseOfTheirRow(TestDatabase database) {
 		database.execute("create table Stamped (id int primary key, made timestamp, version timestamp)");
 		SessionFactory factory = database.build("none", Map.of(), Stamped.class);

@@ -8,6 +8,7 @@ import java.sql.Types;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.util.TimeZone;
 
 import jakarta.persistence.TemporalType;
 import org.hibernate.type.descriptor.WrapperOptions;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.DqliteResultSet;
 import io.github.dqlite4j.jdbc.internal.schema.CalendarTime;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 
@@ -53,15 +55,19 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 			return;
 		}
 		Instant instant = javaType.unwrap(value, Timestamp.class, options).toInstant();
-		statement.setObject(index, new TypedText(Kind.TIMESTAMP, TemporalText.of(older), null,
-				TypedText.sent(Kind.TIMESTAMP, instant, calendarZone(options))));
+		LocalDateTime sent = CalendarTime.local(instant, calendarZone(options));
+		String text = TemporalText.of(older);
+		statement.setObject(index, new TypedText(Kind.TIMESTAMP, text, null, new TypedText(Kind.TIMESTAMP,
+				sent.equals(older) ? text : TemporalText.of(sent), CalendarTime.sent(instant))));
 	}
 
 	@Override
 	protected <X> @Nullable X extract(ResultSet resultSet, int index, JavaType<X> javaType, WrapperOptions options)
 			throws SQLException {
-		return rule(resultSet, index).choose(() -> super.extract(resultSet, index, javaType, options), () -> {
-			Instant instant = instant(resultSet, index, options);
+		TimeRule rule = rule(resultSet, index);
+		return rule.choose(() -> super.extract(resultSet, index, javaType, options), () -> {
+			Instant instant = instant(resultSet, index,
+					(rule == TimeRule.OF_INSTANT) ? TimeZone.getDefault() : calendarZone(options));
 			return (instant != null) ? javaType.wrap(Timestamp.from(instant), options) : null;
 		});
 	}
@@ -69,11 +75,10 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 	/**
 	 * Return the instant of the {@code Timestamp} that PostgreSQL's driver reads.
 	 */
-	private static @Nullable Instant instant(ResultSet resultSet, int index, WrapperOptions options)
-			throws SQLException {
+	private static @Nullable Instant instant(ResultSet resultSet, int index, TimeZone zone) throws SQLException {
 		if (resultSet.unwrap(DqliteResultSet.class).getStoredValue(index) instanceof String text
 				&& !text.endsWith("Z")) {
-			return CalendarTime.instant(resultSet.getObject(index, LocalDateTime.class), calendarZone(options));
+			return CalendarTime.instant(resultSet.getObject(index, LocalDateTime.class), zone);
 		}
 		Timestamp timestamp = resultSet.getTimestamp(index);
 		return (timestamp != null) ? timestamp.toInstant() : null;

@@ -27,6 +27,13 @@ public enum TimeRule {
 	/** That of columns with the mark. */
 	POSTGRESQL,
 
+	/**
+	 * That of a local time which HQL has calculated from a marked column with a zone. It
+	 * would still be an instant in PostgreSQL, so it is in the JVM's zone, whichever
+	 * Hibernate has.
+	 */
+	OF_INSTANT,
+
 	/** Columns of both kinds could be meant. */
 	MIXED;
 
@@ -75,11 +82,18 @@ public enum TimeRule {
 	}
 
 	/**
+	 * Return whether this is a rule of columns with the mark.
+	 */
+	public boolean hasForm() {
+		return this == POSTGRESQL || this == OF_INSTANT;
+	}
+
+	/**
 	 * Return the value that this rule gives.
 	 * @throws SQLException if the rule is {@link #MIXED}, and it matters
 	 */
 	public <T extends @Nullable Object> T choose(Reading<T> older, Reading<T> postgresql) throws SQLException {
-		T value = ((this == POSTGRESQL) ? postgresql : older).get();
+		T value = (hasForm() ? postgresql : older).get();
 		if (this == MIXED && !Objects.equals(value, postgresql.get())) {
 			throw ambiguity();
 		}

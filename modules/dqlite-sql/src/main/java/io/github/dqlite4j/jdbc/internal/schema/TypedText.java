@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -89,17 +90,12 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant, @Null
 	 * @param zone that of its calendar, or {@code null} for that of the JVM
 	 */
 	public TypedText in(@Nullable TimeZone zone) {
-		return (this.kind == Kind.MOMENT && this.instant != null && CalendarTime.isEarly(this.instant))
-				? new TypedText(this.kind, this.text, this.instant,
-						sent(this.kind, this.instant, (zone != null) ? zone : TimeZone.getDefault()))
-				: this;
-	}
-
-	/**
-	 * Return what PostgreSQL's driver sends for a {@code Timestamp} with a calendar.
-	 */
-	public static TypedText sent(Kind kind, Instant instant, TimeZone zone) {
-		return new TypedText(kind, TemporalText.of(CalendarTime.local(instant, zone)), CalendarTime.sent(instant));
+		if (this.kind != Kind.MOMENT || this.instant == null || !CalendarTime.isEarly(this.instant)) {
+			return this;
+		}
+		LocalDateTime sent = CalendarTime.local(this.instant, (zone != null) ? zone : TimeZone.getDefault());
+		return new TypedText(this.kind, this.text, this.instant,
+				new TypedText(this.kind, TemporalText.of(sent), CalendarTime.sent(this.instant)));
 	}
 
 	/**
@@ -115,7 +111,12 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant, @Null
 		if (differs) {
 			throw TimeRule.ambiguity();
 		}
-		return (rule == TimeRule.POSTGRESQL) ? this.formed : this;
+		if (rule == TimeRule.OF_INSTANT && this.kind == Kind.TIMESTAMP && this.formed.instant != null) {
+			return new TypedText(this.kind,
+					TemporalText.of(LocalDateTime.ofInstant(this.formed.instant, ZoneId.systemDefault())),
+					this.formed.instant);
+		}
+		return rule.hasForm() ? this.formed : this;
 	}
 
 	/**

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -230,12 +232,8 @@ public final class Casts {
 		TimeRule rule = context.timeRules().of(null);
 		boolean hasOlder = rule == TimeRule.OLDER || rule == TimeRule.MIXED || context.isDefinition();
 		if (value.known() != null) {
-			// without a table, nothing speaks against the local time of an offset
-			String sql = (rule == TimeRule.NONE && !hasOlder && type.kind() == Kind.TIMESTAMP)
-					? context.derive(value,
-							(given) -> new StoredValues((given instanceof TypedText time && time.instant() == null)
-									? type : type.withForm(StoredForm.TIME), CAST, true)
-								.apply(given))
+			String sql = (!hasOlder && type.kind() == Kind.TIMESTAMP && rule == TimeRule.NONE)
+					? context.derive(value, (given) -> timestampWithoutTable(given, type))
 					: Coercions.known(context, value, type, CAST);
 			return Value.of("(" + sql + ")", type.kind());
 		}
@@ -245,6 +243,15 @@ public final class Casts {
 		boolean spelled = value.is(Form.NOW) && (!context.hasPostgresRules()
 				|| type.kind() == Kind.INSTANT && (hasOlder || GeneratedSql.isRunning()));
 		return Value.of("(" + sql + ")", SqlType.of(type.kind()), spelled ? Form.SPELLED : Form.STORED);
+	}
+
+	/**
+	 * Cast a literal or parameter as PostgreSQL does, in a statement without columns of
+	 * times. An {@code Instant}, which its driver does not take, stays one.
+	 */
+	private static @Nullable Object timestampWithoutTable(Object given, SqlType type) throws SQLException {
+		boolean stays = given instanceof TypedText time && time.instant() == null;
+		return new StoredValues(stays ? type : type.withForm(StoredForm.TIME), CAST, true).apply(given);
 	}
 
 	private static Value castToDecimal(Context context, Value value, SqlType type, Cast plain) throws SQLException {

@@ -78,7 +78,7 @@ public final class Context {
 		this.slots = new Slots(arguments.count(), target);
 		this.backend = Backend.of(target, this.slots);
 		this.sequences = new SequenceUses(arguments.count());
-		this.timeRules = new TimeRules(arguments.count());
+		this.timeRules = new TimeRules(arguments.count(), this::analysis);
 		this.environment = environment.apply(this);
 		this.analysis = new Analysis(this.environment);
 		this.origins = new Origins(this.analysis);

@@ -3,16 +3,19 @@ package io.github.dqlite4j.jdbc.internal.translation.model;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 
 /**
  * Finds the {@link TimeRule} of each value in a statement. A column has its own, which
@@ -26,9 +29,12 @@ public final class TimeRules {
 
 	private final TimeRule[] parameters;
 
+	private final Supplier<Analysis> analysis;
+
 	private TimeRule tables = TimeRule.NONE;
 
-	TimeRules(int parameters) {
+	TimeRules(int parameters, Supplier<Analysis> analysis) {
+		this.analysis = analysis;
 		this.parameters = new TimeRule[parameters];
 		Arrays.fill(this.parameters, TimeRule.NONE);
 	}
@@ -48,9 +54,13 @@ public final class TimeRules {
 	 * Note that a value is stored in a column, or compared with it.
 	 */
 	public void note(Value value, Table.Column column) {
+		note(value, TimeRule.of(column.type()));
+	}
+
+	private void note(Value value, TimeRule rule) {
 		int number = (value.known() != null) ? value.known().parameter() : 0;
 		if (number > 0 && number <= this.parameters.length) {
-			this.parameters[number - 1] = this.parameters[number - 1].and(TimeRule.of(column.type()));
+			this.parameters[number - 1] = this.parameters[number - 1].and(rule);
 		}
 	}
 
@@ -83,6 +93,9 @@ public final class TimeRules {
 			if (column != null) {
 				operands.forEach((other) -> note(other, column));
 			}
+			else if (isOfInstant(operand)) {
+				operands.forEach((other) -> note(other, TimeRule.OF_INSTANT));
+			}
 		}
 	}
 
@@ -94,6 +107,9 @@ public final class TimeRules {
 			// SQLite's datetime() is in UTC
 			return TimeRule.OLDER;
 		}
+		if (value != null && isOfInstant(value)) {
+			return TimeRule.OF_INSTANT;
+		}
 		return orOfTables(
 				(value != null && value.column() != null) ? TimeRule.of(value.column().type()) : TimeRule.NONE);
 	}
@@ -103,6 +119,14 @@ public final class TimeRules {
 	 */
 	public List<TimeRule> ofParameters() {
 		return Arrays.stream(this.parameters).map(this::orOfTables).toList();
+	}
+
+	private boolean isOfInstant(Value value) {
+		return this.tables == TimeRule.POSTGRESQL && value.is(Kind.TIMESTAMP) && value.column() == null
+				&& value.origin().hasPart((part) -> {
+					Table.Column column = this.analysis.get().of(part).column();
+					return column != null && column.type().kind() == Kind.INSTANT;
+				}) && GeneratedSql.isRunning();
 	}
 
 	private TimeRule orOfTables(TimeRule rule) {

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
-import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
@@ -161,7 +160,7 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 		TimeValue time = new TimeValue(given);
 		String name = (this.context.hasPostgresRules() && !mayBeInCopy(given)
 				|| this.orders && StoredValues.isBeyond9999(given)) ? NAME : null;
-		boolean hasForm = this.context.timeRules().of(this.subject) == TimeRule.POSTGRESQL;
+		boolean hasForm = this.context.timeRules().of(this.subject).hasForm();
 		boolean date = this.subject != null && this.subject.is(Kind.DATE);
 		if (this.form == TimeForm.DATE) {
 			return time.stored(Kind.DATE, -1, name);
