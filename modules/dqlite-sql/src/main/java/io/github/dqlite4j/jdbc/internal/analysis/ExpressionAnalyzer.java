@@ -137,6 +137,7 @@ final class ExpressionAnalyzer {
 				.orAs(subquery.exists() ? Set.of() : rows.row().at(0).otherKinds())
 				.orderedLike(rows.row().at(0));
 		}
+		IgnoredCase.check(expression, operands, this.analysis);
 		Facts facts = NodeTypes.of(expression, operands);
 		if (expression instanceof Expression.Unary unary && unary.operator().equals("COLLATE")) {
 			facts = facts.collated(unary.collation()).with(Trait.COLLATE);

@@ -1,12 +1,15 @@
 package io.github.dqlite4j.jdbc.internal.analysis;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 
 /**
  * Follows {@code citext} through expressions. It is a collation here and a type in
@@ -44,6 +47,26 @@ public final class IgnoredCase {
 	 */
 	public static boolean isOtherText(Facts value) {
 		return value.type().kind() == Kind.TEXT && !value.operand().isUntyped() && !isIn(value);
+	}
+
+	/**
+	 * Refuse a collation of PostgreSQL on a {@code citext}, or on a literal that is
+	 * compared with one. There it only sorts, and here it would make the case count.
+	 */
+	static void check(Expression operation, List<Facts> operands, Analysis analysis) throws SQLException {
+		if (operands.stream().noneMatch(IgnoredCase::isCitext)) {
+			return;
+		}
+		boolean compares = operation instanceof Expression.Binary binary && binary.isComparison()
+				|| operation instanceof Expression.In || operation instanceof Expression.Between;
+		for (Expression part : compares ? Expression.operands(operation) : List.of(operation)) {
+			if (part.bare() instanceof Expression.Unary clause && clause.operator().equals("COLLATE")
+					&& CollationNames.isForeign(clause.collation()) && !CollationNames.isDefault(clause.collation())
+					&& !isOtherText(analysis.of(clause.operand()))) {
+				analysis.refuse(Unsupported.of("The collation " + clause.collation() + " with a CITEXT",
+						"Remove it, or write lower(column) in place of the column"));
+			}
+		}
 	}
 
 	/**

@@ -170,8 +170,8 @@ final class DialectColumn {
 		String stored = CollationNames.ignoresCase(collation.name()) ? ignoringCase() : Collations.stored(collation);
 		if (IGNORING_CASE.contains(this.type.name()) && CollationNames.isForeign(collation.name())) {
 			if (CollationNames.isByCodePoint(collation.name())) {
-				throw Refusals.unsupported("The collation " + collation.name() + " of the CITEXT " + this.name,
-						"remove it, or declare TEXT");
+				throw Unsupported.of("The collation " + collation.name() + " of the CITEXT " + this.name,
+						"Remove it, or declare TEXT");
 			}
 			stored = "";
 		}

@@ -10,12 +10,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ObjectName;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredIndex;
 import io.github.dqlite4j.jdbc.internal.definitions.model.StoredSchema;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -96,7 +101,7 @@ public final class CreateIndex {
 		}
 		execute("CREATE " + (this.unique ? "UNIQUE " : "") + "INDEX " + (this.conditional ? "IF NOT EXISTS " : "")
 				+ Quoting.name(stored) + mark() + " ON " + Quoting.name(this.table)
-				+ ((this.unique || ORDERED_METHODS.contains(this.index.written().method())) ? orderedBody()
+				+ ((this.unique || ORDERED_METHODS.contains(this.index.written().method())) ? orderedBody(session)
 						: emptyBody(session)),
 				session);
 	}
@@ -150,15 +155,29 @@ public final class CreateIndex {
 		return this.name.contains(".") ? new StoredSchema(session).freeName(this.name) : this.table + "." + this.name;
 	}
 
-	private String orderedBody() throws SQLException {
+	private String orderedBody(SchemaSession session) throws SQLException {
 		List<String> values = new ArrayList<>();
 		for (IndexTerm term : this.terms) {
 			String value = term.value(this.unique);
-			values.add((this.unique && this.index.written().nullsEqual())
-					? value + " IS NULL, ifnull(" + value + ", 0)" + term.order() : term.stored(this.unique));
+			values.add(((this.unique && this.index.written().nullsEqual())
+					? value + " IS NULL, ifnull(" + value + ", 0)" : value) + order(term, session));
 		}
 		Place condition = this.index.written().condition();
 		return " (" + String.join(", ", values) + ")" + (condition.isEmpty() ? "" : " " + condition.text());
+	}
+
+	/**
+	 * A {@code citext} ignores the case under each collation of PostgreSQL, so it keeps
+	 * its own.
+	 */
+	private String order(IndexTerm term, SchemaSession session) throws SQLException {
+		Constraint.Collation collation = term.term().collation();
+		Identifier column = term.term().column();
+		boolean ofCitext = collation != null && column != null && CollationNames.isForeign(collation.name()) && session
+			.texts("SELECT type FROM pragma_table_xinfo(?) WHERE name = ? COLLATE NOCASE", this.table, column.text())
+			.stream()
+			.anyMatch(CitextColumn::isType);
+		return (collation != null && ofCitext) ? term.order().replace(Collations.stored(collation), "") : term.order();
 	}
 
 	/**
