@@ -22,11 +22,6 @@ enum IndexGap {
 	RELEASED_DECIMAL,
 
 	/**
-	 * The engine uses no index for an OR that names a collation.
-	 */
-	COLLATION_IN_OR,
-
-	/**
 	 * The engine passes the collation of a long decimal on to the CASE that compares it.
 	 */
 	COLLATION_INSIDE,
@@ -91,11 +86,7 @@ enum IndexGap {
 			return PLANNER;
 		}
 		if (!each.isColumn() && !each.released()) {
-			if (has(key, "case |nullif") && texts.stream().anyMatch(key::contains)) {
-				return COLLATION_INSIDE;
-			}
-			return has(query, "KEY.* or |or .*KEY")
-					&& (each.key().type() == Type.TEXT || each.key().type() == Type.DECIMAL) ? COLLATION_IN_OR : null;
+			return (has(key, "case |nullif") && texts.stream().anyMatch(key::contains)) ? COLLATION_INSIDE : null;
 		}
 		if (!each.isColumn()) {
 			return (each.key().type() == Type.TEXT && (each.condition() == null || has(query, "[<>]|between")))

@@ -1,7 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.definitions.indexes;
 
 import java.sql.SQLException;
-import java.util.Locale;
 
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations;
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.Edits;
@@ -44,13 +43,7 @@ public record IndexTerm(Term term) {
 			edits.replace(collation.place(), Collations.stored(collation));
 		}
 		this.term.ignored().forEach(edits::remove);
-		// only an index in the order of code points serves the patterns of an OR
-		boolean forPatterns = collation == null && this.term.column() == null
-				&& this.term.ignored()
-					.stream()
-					.anyMatch((word) -> word.text().toLowerCase(Locale.ROOT).endsWith("_pattern_ops"));
-		return (forPatterns ? " COLLATE BINARY" : "")
-				+ edits.text().substring(this.term.value().place().end() - place.start());
+		return edits.text().substring(this.term.value().place().end() - place.start());
 	}
 
 	/**

@@ -63,7 +63,7 @@ public final class IndexConditions {
 	private IndexConditions(Context context, boolean inOr) {
 		this.context = context;
 		this.inOr = inOr;
-		this.conditions = new KeyConditions(context, inOr);
+		this.conditions = new KeyConditions(context);
 	}
 
 	/**

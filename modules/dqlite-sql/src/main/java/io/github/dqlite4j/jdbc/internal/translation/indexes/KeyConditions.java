@@ -46,8 +46,6 @@ final class KeyConditions {
 
 	private final Context context;
 
-	private final boolean inOr;
-
 	/**
 	 * The last bound of each key and direction, for keys that also have entries outside
 	 * any range.
@@ -56,9 +54,8 @@ final class KeyConditions {
 
 	private boolean joined;
 
-	KeyConditions(Context context, boolean inOr) {
+	KeyConditions(Context context) {
 		this.context = context;
-		this.inOr = inOr;
 	}
 
 	/**
@@ -173,8 +170,7 @@ final class KeyConditions {
 	 * convert that to the type of a column or cast beside it, and so use no index. The
 	 * plus sign takes that type away.
 	 * <p>
-	 * The development node also needs the collation of the index for {@code =}. That
-	 * can't be named in an OR, for which the engine then uses no index at all.
+	 * The development node also needs the collation of the index for {@code =}.
 	 */
 	private @Nullable String itself(Value rows, IndexKey key, String operator, Value value) {
 		Expression node = value.origin().node();
@@ -184,8 +180,8 @@ final class KeyConditions {
 				|| this.context.analysis().of(node).collation() != null) {
 			return null;
 		}
-		boolean needed = (key.fit() == Fit.COLLATED) ? !this.inOr
-				: value.known() == null && (value.column() != null || node.bare().castType() != null);
+		boolean needed = key.fit() == Fit.COLLATED
+				|| value.known() == null && (value.column() != null || node.bare().castType() != null);
 		return needed ? key.sql() + " " + operator + " +(" + value.sql() + ")" : null;
 	}
 
