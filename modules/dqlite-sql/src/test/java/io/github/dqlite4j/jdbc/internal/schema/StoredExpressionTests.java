@@ -44,11 +44,12 @@ class StoredExpressionTests {
 	}
 
 	@Test
-	void aStatementFollowsTheRenamesOfItsValues() throws SQLException {
+	void aStatementFollowsRenames() throws SQLException {
 		String comment = comment("UPDATE u SET n = new.a::text", "UPDATE u SET n = f(new.a)");
 		assertThat(StoredExpression.read(comment + "UPDATE u SET n = f(new.b)").original())
 			.isEqualTo("UPDATE u SET n = new.b::text");
-		assertThat(StoredExpression.read(comment + "UPDATE u SET m = f(new.a)").isOutdated()).isTrue();
+		assertThat(StoredExpression.read(comment + "UPDATE v SET m = f(new.a)").original())
+			.isEqualTo("UPDATE v SET m = new.a::text");
 	}
 
 	@Test

@@ -41,10 +41,10 @@ public record PlainSqlite(Slots slots, @Nullable String storedClock, boolean isS
 	}
 
 	/**
-	 * Return whether SQL fails where it would need the rules of a zone.
+	 * Return the SQL that fails where the rules of a zone are needed.
 	 */
-	public static boolean lacksZone(String sql) {
-		return sql.contains(NO_ZONES);
+	public static String lackOfZone() {
+		return badPath(SqlState.NOT_SUPPORTED, NO_ZONES);
 	}
 
 	@Override
@@ -148,7 +148,7 @@ public record PlainSqlite(Slots slots, @Nullable String storedClock, boolean isS
 		if (!this.isStatement || this.slots.isInUtc()) {
 			return time;
 		}
-		return "iif(" + isRight + ", " + time + ", " + failure(SqlState.NOT_SUPPORTED, NO_ZONES) + ")";
+		return "iif(" + isRight + ", " + time + ", " + lackOfZone() + ")";
 	}
 
 	/**

@@ -84,10 +84,10 @@ public final class IndexDefinition {
 
 	/**
 	 * Return the text to store.
-	 * @param sql as it was written or stored
+	 * @param definition as it was written or stored
 	 */
-	static String translate(String sql, Catalog catalog, StoredSql stored) throws SQLException {
-		String written = WrittenIndex.of(sql);
+	static String translate(String definition, Catalog catalog, StoredSql stored) throws SQLException {
+		String written = WrittenIndex.of(definition);
 		Statement.Index index = Statement.Index.parse(written);
 		Table table = catalog.table(null, index.table());
 		if (table == null) {
@@ -100,7 +100,7 @@ public final class IndexDefinition {
 			// a script may repeat at each start what an earlier release has accepted
 			return DialectRewriter.statement(written, catalog).sql();
 		}
-		boolean plain = sql.startsWith(PLAIN) || !stored.context(Part.INDEX).backend().hasTextFunctions();
+		boolean plain = definition.startsWith(PLAIN) || !stored.context(Part.INDEX).backend().hasTextFunctions();
 		return new IndexDefinition(stored, index, table, plain).text(written);
 	}
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,7 @@ import io.github.dqlite4j.jdbc.internal.functions.SqlFunction.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
 
 /**
  * Finds what another node, or another version of SQLite, may calculate differently: the
@@ -33,29 +33,27 @@ final class UnstableAnswers {
 		List<TableDefinition.Column> virtual = new ArrayList<>(TableDefinition.parse(table.sql()).columns());
 		virtual.removeIf((column) -> column.generated() == null
 				|| column.constraints().stream().anyMatch((clause) -> clause.has(Constraint.Option.Kind.STORED)));
-		List<SqlToken> tokens = new ArrayList<>(SqlTokens.all(sql));
-		for (int i = 0; i < tokens.size(); i++) {
-			SqlToken token = tokens.get(i);
-			if (i + 1 < tokens.size() && tokens.get(i + 1).is('(')) {
-				if (Signatures.has(token.name().toUpperCase(Locale.ROOT), Trait.PLATFORM_DEPENDENT)) {
-					return token.name().toLowerCase(Locale.ROOT) + "()";
-				}
-			}
-			else if (token.type() == SqlToken.Type.LITERAL) {
-				if (token.text().startsWith("'%!")) {
-					return "the text of a double";
-				}
-			}
-			else {
-				for (TableDefinition.Column column : List.copyOf(virtual)) {
-					if (column.name().equalsIgnoreCase(token.name())) {
-						virtual.remove(column);
-						tokens.addAll(SqlTokens.all(Objects.requireNonNull(column.generated()).place().text()));
-					}
-				}
+		return in(sql, virtual);
+	}
+
+	/**
+	 * Search SQL, and then the columns that it names.
+	 * @param virtual those that were not searched yet
+	 */
+	private static @Nullable String in(String sql, List<TableDefinition.Column> virtual) {
+		for (String function : PrintedSql.functions(sql)) {
+			if (Signatures.has(function, Trait.PLATFORM_DEPENDENT)) {
+				return function.toLowerCase(Locale.ROOT) + "()";
 			}
 		}
-		return null;
+		String found = PrintedSql.hasText(sql, "%!") ? "the text of a double" : null;
+		Set<String> names = PrintedSql.names(sql).keySet();
+		for (TableDefinition.Column column : List.copyOf(virtual)) {
+			if (found == null && names.contains(column.name()) && virtual.remove(column)) {
+				found = in(Objects.requireNonNull(column.generated()).place().text(), virtual);
+			}
+		}
+		return found;
 	}
 
 }

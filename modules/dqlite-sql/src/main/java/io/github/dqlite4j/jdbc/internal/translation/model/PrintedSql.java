@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The few questions about the output itself. Rules repeat and drop operands as they
@@ -72,6 +74,32 @@ public final class PrintedSql {
 			}
 		}
 		return uses;
+	}
+
+	/**
+	 * Return whether SQL has one of some keywords or names without quotes, in any case.
+	 */
+	public static boolean hasWord(String sql, List<String> words) {
+		return SqlTokens.all(sql).stream().anyMatch((token) -> words.stream().anyMatch(token::is));
+	}
+
+	/**
+	 * Return the names before parentheses, which include those of all functions that SQL
+	 * calls, in upper case.
+	 */
+	public static List<String> functions(String sql) {
+		List<SqlToken> tokens = SqlTokens.all(sql);
+		return IntStream.range(1, tokens.size())
+			.filter((i) -> tokens.get(i).is('('))
+			.mapToObj((i) -> tokens.get(i - 1).name().toUpperCase(Locale.ROOT))
+			.toList();
+	}
+
+	/**
+	 * Return whether SQL has a text in quotes with some beginning.
+	 */
+	public static boolean hasText(String sql, String beginning) {
+		return SqlTokens.all(sql).stream().anyMatch((token) -> token.text().startsWith("'" + beginning));
 	}
 
 	/**

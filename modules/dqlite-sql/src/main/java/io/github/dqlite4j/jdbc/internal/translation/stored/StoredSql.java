@@ -28,12 +28,12 @@ import io.github.dqlite4j.jdbc.internal.translation.dialect.DialectRewriter;
 import io.github.dqlite4j.jdbc.internal.translation.model.Arguments;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.model.PrintedSql;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.queries.Expressions;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * Translates the expressions of one definition by the rules and for the engine of the
@@ -124,16 +124,17 @@ public final class StoredSql {
 			default -> "a trigger";
 		};
 		String shown = Place.shown(written.text());
-		if (part.dependsOnlyOnRow() && (usesSession(sql) || usesAny(sql, CLOCK_WORDS) || PlainSqlite.lacksZone(sql))) {
+		boolean lacksZone = PrintedSql.has(sql, PlainSqlite.lackOfZone());
+		if (part.dependsOnlyOnRow() && (usesSession(sql) || PrintedSql.hasWord(sql, CLOCK_WORDS) || lacksZone)) {
 			throw SqlErrors.syntax("The expression " + shown + " of " + subject
 					+ " is not immutable: it depends on the clock, or on the time zone of the session. "
 					+ "Name a zone, as in made AT TIME ZONE 'UTC'", SqlState.INVALID_OBJECT_DEFINITION);
 		}
-		if (PlainSqlite.lacksZone(sql) || !context.slots().isEmpty()) {
+		if (lacksZone || !context.slots().isEmpty()) {
 			throw Unsupported.of("On this engine, the local time in " + shown + " of " + subject,
 					"Run the JVM in UTC, or use only TIMESTAMP WITH TIME ZONE there");
 		}
-		if (context.target().isInTable() && usesAny(sql, List.of("SELECT"))) {
+		if (context.target().isInTable() && PrintedSql.hasWord(sql, List.of("SELECT"))) {
 			throw Unsupported.of("In " + subject + ", " + shown + ", which needs a subquery,", "Do that in a trigger");
 		}
 		return sql;
@@ -143,7 +144,7 @@ public final class StoredSql {
 	 * Return whether SQL takes the clock or the zone from the connection that runs it.
 	 */
 	static boolean usesSession(String sql) {
-		return usesAny(sql, OF_SESSION);
+		return PrintedSql.hasWord(sql, OF_SESSION);
 	}
 
 	static boolean isForeign(String sql, String respelled) {
@@ -152,10 +153,6 @@ public final class StoredSql {
 
 	Target statements() {
 		return this.statements;
-	}
-
-	private static boolean usesAny(String sql, List<String> words) {
-		return SqlTokens.all(sql).stream().anyMatch((token) -> words.stream().anyMatch(token::is));
 	}
 
 	/**

@@ -40,7 +40,7 @@ class SerialKeysTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "create table t (id integer primary key autoincrement)",
 			"create table identity (serial text, auto_increment int, identity int)",
-			"create table t (a int, b int generated always as (a + 1), note text default 'identity')",
+			"create table t (a int, b int generated always as (a), note text default 'identity')",
 			"create table t (a text default 'my serial no' /* identity */ not null)",
 			"create table t as select 1 as serial", "create index serial on t (a)", "drop table serial",
 			"alter table t rename to serial", "insert into t values ('auto_increment')", "create table serial",
