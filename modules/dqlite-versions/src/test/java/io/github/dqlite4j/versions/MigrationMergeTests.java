@@ -353,7 +353,8 @@ class MigrationMergeTests {
 
 	@Test
 	void logOfFormat3IsWrittenAndRead() throws Exception {
-		diverge(TABLE + "; CREATE TABLE d (x TEXT)",
+		// the fixture is from a database whose texts have no collation
+		diverge(TABLE + "; /* verbatim */ CREATE TABLE d (x TEXT)",
 				CENTS + ", DROP n, ADD k INT DEFAULT 5; ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; "
 						+ "ALTER TABLE t RENAME s TO text; ALTER TABLE t RENAME TO u; DROP TABLE d",
 				WRITES);
