@@ -353,12 +353,14 @@ class MigrationMergeTests {
 
 	@Test
 	void logOfFormat3IsWrittenAndRead() throws Exception {
-		// the fixture is from a database whose texts have no collation
-		diverge(TABLE + "; /* verbatim */ CREATE TABLE d (x TEXT)",
+		diverge(TABLE + "; CREATE TABLE d (x TEXT)",
 				CENTS + ", DROP n, ADD k INT DEFAULT 5; ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; "
 						+ "ALTER TABLE t RENAME s TO text; ALTER TABLE t RENAME TO u; DROP TABLE d",
 				WRITES);
-		List<String> written = query(this.branch, "SELECT * FROM vc_alteration");
+		// the fixture is from a database whose texts have no collation
+		List<String> written = query(this.branch, "SELECT * FROM vc_alteration").stream()
+			.map((row) -> row.replace(" COLLATE dqlite_unicode", ""))
+			.toList();
 		run(this.branch, "DROP TABLE vc_alteration",
 				SqlParser.asStored(Files.readString(Path.of("src/test/resources/format-3.sql"))));
 		assertThat(query(this.branch, "SELECT * FROM vc_alteration")).isEqualTo(written);
