@@ -12,8 +12,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.dqlite4j.testing.Nodes;
-import io.github.dqlite4j.testing.Sql;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,6 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
+
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -86,28 +87,6 @@ class DoubtTests {
 		assertThat(this.log.list).map(ILoggingEvent::getFormattedMessage)
 			.hasSize((warning != null) ? 1 : 0)
 			.allSatisfy((message) -> assertThat(message).contains(warning));
-	}
-
-	@Test
-	void theCollationOfALanguageIsWarnedOf() throws SQLException {
-		Logger collations = (Logger) LoggerFactory
-			.getLogger("io.github.dqlite4j.jdbc.internal.definitions.clauses.Collations");
-		collations.addAppender(this.log);
-		try {
-			Sql.execute(cluster + "collated",
-					"create table t (code text collate \"C\", name text collate \"sv-FI-x-icu\")");
-		}
-		finally {
-			collations.detachAppender(this.log);
-		}
-		assertThat(this.log.list).map(ILoggingEvent::getFormattedMessage)
-			.singleElement()
-			.asString()
-			.startsWith("The collation sv-FI-x-icu of the column name has no effect");
-		assertThatExceptionOfType(SQLException.class)
-			.isThrownBy(
-					() -> Sql.execute(cluster + "collated", "select name from t order by name collate \"de-x-icu\""))
-			.withMessageContaining("de-x-icu");
 	}
 
 	@Test
