@@ -412,7 +412,7 @@ final class Translations {
 				&& String.valueOf(failure.getMessage()).contains(": dqlite_");
 		// the driver itself may have refused a value for a column that has changed
 		boolean refusedHere = attempts == 1 && failure.getErrorCode() == 0
-				&& (isRefusal(failure) || used == null && failure instanceof SQLSyntaxErrorException)
+				&& (isRefusal(failure) || used == null && mayDependOnSchema(failure))
 				&& this.tables.hasChanged(Deadline.NEVER);
 		return lacksFunction || refusedHere;
 	}
