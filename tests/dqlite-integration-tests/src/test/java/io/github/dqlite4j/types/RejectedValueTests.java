@@ -36,7 +36,9 @@ class RejectedValueTests {
 			update t set price = big                                |            | 22003 | t.price has more than 2
 			update t set qty = -big                                 |            | 22003 | t.qty is out of range
 			alter table t alter note type varchr using concat(0, note) |         | 42704 | t.note is unknown
-			insert into t (doc) values (?)                          | {"#":1,"#":2} | 22030 | t.doc
+			insert into t (plain) values (?)                        | {"#":1,"#":2} | 22030 | t.plain
+			insert into t (doc) values (?)                          | {"#":1e9999} | 22003 | t.doc
+			insert into t (doc) values (trim(?)::jsonb)             | "#\\u0000" | 22P05 | the cast
 			select 1 from t where note ~ ?                          | #(         | 0A500 | regular expression
 			select 1 from t where note like ? escape '!'            | #!         | 22025 | escape
 			insert into t (note) values (?)                         | #          | 23505 | note
@@ -68,7 +70,7 @@ class RejectedValueTests {
 		try (Connection connection = DriverManager.getConnection(SharedNode.createDatabase())) {
 			Sql.execute(connection, """
 					create table t (name varchar(3), note text unique, tags varchar(3)[], price numeric(4, 2),
-					qty int check (qty > 0), big bigint not null default 0, doc jsonb)""",
+					qty int check (qty > 0), big bigint not null default 0, doc jsonb, plain json)""",
 					"insert into t (note, big) values ('#', #)".replace("#", DIGITS));
 			return catchThrowableOfType(SQLException.class, () -> {
 				try (PreparedStatement statement = connection.prepareStatement(sql)) {
