@@ -71,11 +71,11 @@ class TableExpressionTests {
 				Connection connection = connect(other)) {
 			Sql.execute(connection,
 					"create table t (a text check (a = lower(a)), b text check (b ~ '^\\w+$'), "
-							+ "z timestamptz default now() check (z <= now()))",
+							+ "c text, d text as (lower(c)) stored, z timestamptz default now() check (z <= now()))",
 					"insert into t (a, b) values ('é', 'b')");
 			assertThat(definition(connection)).doesNotContain("dqlite_");
-			assertThat(stateOf(connection, "insert into t (a) values ('A')")).isEqualTo("23514");
-			for (String refused : List.of("insert into t (a) values ('É')", "insert into t (b) values ('é')",
+			assertThat(stateOf(connection, "insert into t (a) values ('É')")).isEqualTo("23514");
+			for (String refused : List.of("insert into t (c) values ('É')", "insert into t (b) values ('é')",
 					"create table u (m timestamp check (m <= current_timestamp))")) {
 				assertThat(stateOf(connection, refused)).as(refused).isEqualTo("0A500");
 			}

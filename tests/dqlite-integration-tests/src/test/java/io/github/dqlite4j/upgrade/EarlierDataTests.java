@@ -154,9 +154,11 @@ class EarlierDataTests {
 	}
 
 	@Test
-	void plainSqliteCanUseWhatWasWritten() throws Exception {
+	void plainSqliteReadsEveryRow() throws Exception {
 		writeInEveryWay(node.connect());
-		useBackupWithPlainSqlite();
+		try (Connection plain = openBackupWithPlainSqlite()) {
+			assertRows(plain);
+		}
 	}
 
 	@Test
@@ -245,15 +247,24 @@ class EarlierDataTests {
 		}
 	}
 
-	private void useBackupWithPlainSqlite() throws Exception {
+	private Connection openBackupWithPlainSqlite() throws Exception {
 		Path file = this.directory.resolve("backup.db");
 		new DatabaseBackup(new Cluster(DqliteUrl.parse(node.url())), BackupListener.NONE).run(file);
-		try (Connection plain = DriverManager.getConnection("jdbc:sqlite:" + file)) {
+		return DriverManager.getConnection("jdbc:sqlite:" + file);
+	}
+
+	private static void assertRows(Connection plain) throws SQLException {
+		assertThat(Sql.rows(plain, "select * from item")).hasSize(36);
+		assertThat(Sql.rows(plain, "select price, total + 0 from item where id in (1, 9) order by id"))
+			.containsExactly("2.62|9.01", "28.31|23.8");
+		assertThat(Sql.rows(plain, "select * from line")).hasSize(1);
+		assertThat(Sql.rows(plain, "select id, price, gross, active from line")).containsExactly("1000|1.01|1.2|1");
+	}
+
+	private void useBackupWithPlainSqlite() throws Exception {
+		try (Connection plain = openBackupWithPlainSqlite()) {
 			assertThat(Sql.rows(plain, "pragma integrity_check")).containsExactly("ok");
-			assertThat(Sql.rows(plain, "select count(*) from item")).containsExactly("36");
-			assertThat(Sql.rows(plain, "select price, total + 0 from item where id in (1, 9) order by id"))
-				.containsExactly("2.62|9.01", "28.31|23.8");
-			assertThat(Sql.rows(plain, "select id, price, gross, active from line")).containsExactly("1000|1.01|1.2|1");
+			assertRows(plain);
 			assertThat(Sql.rows(plain, "select amount from worth where name = 'MILLER'")).hasSize(1);
 			Sql.execute(plain, "insert into item (id, name, price, qty) values (200, 'Øre', 1.5, 2)",
 					"insert into line (name, due) values ('Øre', '2024-03-02')", "update line set price = 2.5",

@@ -68,7 +68,7 @@ public final class Cases {
 	/**
 	 * Return the letters beyond ASCII that a mapping changes, in their order.
 	 */
-	private static String changedBeyondAscii(boolean upper) {
+	public static String changedBeyondAscii(boolean upper) {
 		return changed.computeIfAbsent(upper,
 				(key) -> IntStream.range(0x80, 0x20000)
 					.filter((point) -> map(point, upper) != point)

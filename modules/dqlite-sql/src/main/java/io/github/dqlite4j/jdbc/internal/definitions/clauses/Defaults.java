@@ -7,11 +7,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.EngineNames;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.DialectExpression;
@@ -23,7 +26,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates default values. SQLite needs parentheses around all but literals, and takes
@@ -212,7 +214,8 @@ public final class Defaults {
 	 * a row is inserted.
 	 */
 	public static boolean isCalculated(String stored) {
-		return stored.startsWith("(") && stored.indexOf('(', 1) > 0 && StoredDefault.original(stored) == null
+		return stored.startsWith("(") && stored.indexOf('(', 1) > 0
+				&& (StoredDefault.original(stored) == null || EngineNames.firstIn(stored) != null)
 				&& SqlTokens.all(stored).stream().noneMatch((token) -> token.is("NEXTVAL"));
 	}
 

@@ -125,7 +125,8 @@ public final class CreateTable {
 			session.rows("SELECT " + clause.expression() + " WHERE 0");
 		}
 		catch (SQLSyntaxErrorException ex) {
-			throw Refusals.unsupported("The default " + Place.shown(clause.expression()) + " (" + ex.getMessage() + ")",
+			throw Refusals.unsupported(
+					"The default " + Place.shown(String.valueOf(column.defaultValue())) + " (" + ex.getMessage() + ")",
 					"every insert would fail with it: remove the default, and set the value in the application");
 		}
 	}

@@ -37,6 +37,7 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.TimeOperands;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.UnconvertedDates;
+import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.CharValues;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
@@ -110,6 +111,9 @@ public final class Comparisons {
 			}
 			else if (typed != null && value.is(Kind.TEXT) && value.known() != null) {
 				forms.add(Coercions.known(context, value, typed.type(), "the value in the comparison"));
+			}
+			else if (context.failsClosed() && !orders && !value.is(Form.JSON_PART)) {
+				forms.add(CaseFolding.among(context, value, operands));
 			}
 			else if (withText && Texts.isOfSeries(value)) {
 				forms.add(Texts.text(context, value));

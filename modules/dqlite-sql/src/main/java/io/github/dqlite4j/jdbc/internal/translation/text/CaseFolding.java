@@ -1,6 +1,8 @@
 package io.github.dqlite4j.jdbc.internal.translation.text;
 
 import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,13 @@ import io.github.dqlite4j.jdbc.internal.values.Cases;
  */
 public final class CaseFolding {
 
-	private static final String MISSED = "On this engine, a definition cannot change the case of a letter beyond ASCII. "
+	private static final String MISSED = "On this engine, a CHECK or a generated column cannot change the case of a letter beyond ASCII. "
 			+ "Change it in the statement";
+
+	/**
+	 * Older versions of SQLite parse only about thirty nested calls.
+	 */
+	private static final int MOST_REPLACED = 16;
 
 	private CaseFolding() {
 	}
@@ -35,7 +42,7 @@ public final class CaseFolding {
 	public static Value of(Context context, boolean lower, Value argument, String builtIn) throws SQLException {
 		String text = Texts.text(context, argument);
 		String sql = context.backend().hasTextFunctions() ? context.backend().caseFunction(lower) + "(" + text + ")"
-				: context.failsClosed() ? guarded(context, lower, text) : builtIn;
+				: context.failsClosed() ? stored(context, lower, argument.withSql(text)) : builtIn;
 		return Value.of(sql, SqlType.of(Kind.TEXT), lower ? Form.LOWER : Form.UPPER).around(argument.withSql(text));
 	}
 
@@ -98,12 +105,68 @@ public final class CaseFolding {
 	}
 
 	/**
-	 * Change the case in the schema of another engine, and fail for a letter that SQLite
-	 * would miss.
+	 * Change the case in the schema of another engine. A trigger looks up each distinct
+	 * character of a text beyond ASCII. A table can have no subquery, so it fails for a
+	 * letter that it would miss.
 	 */
-	static String guarded(Context context, boolean lower, String text) {
-		return "%s(iif((%s) GLOB '*[%s]*', %s, %2$s))".formatted(lower ? "lower" : "upper", text,
-				Cases.changedRanges(!lower), context.backend().failure(SqlState.NOT_SUPPORTED, MISSED));
+	static String stored(Context context, boolean lower, Value value) {
+		String text = value.sql();
+		String function = lower ? "lower" : "upper";
+		if (!context.isTrigger() || value.origin().isBoundToRows()) {
+			return function + "(iif(" + missesLetter(lower, text) + ", "
+					+ context.backend().failure(SqlState.NOT_SUPPORTED, MISSED) + ", " + text + "))";
+		}
+		String letters = Cases.changedBeyondAscii(!lower);
+		return ("(WITH RECURSIVE dqlite_case(done, rest) AS (SELECT given, given FROM (SELECT %1$s(%2$s) AS given) UNION ALL "
+				+ "SELECT replace(done, %3$s, substr('%5$s' || %3$s, instr('%4$s' || %3$s, %3$s), 1)), replace(rest, %3$s, '') "
+				+ "FROM dqlite_case WHERE rest GLOB '*[^ -~]*') SELECT done FROM dqlite_case WHERE rest NOT GLOB '*[^ -~]*')")
+			.formatted(function, text, "substr(rest, 1, 1)", letters, fold(lower, letters));
+	}
+
+	private static String fold(boolean lower, String text) {
+		return lower ? Cases.lower(text) : Cases.upper(text);
+	}
+
+	private static String missesLetter(boolean lower, String text) {
+		return "(" + text + ") GLOB '*[" + Cases.changedRanges(!lower) + "]*'";
+	}
+
+	/**
+	 * Change the case of a text as far as it matters beside the letters of some literals.
+	 */
+	static String beside(Context context, boolean lower, Value text, String literals) {
+		List<String> letters = Cases.changedBeyondAscii(!lower)
+			.codePoints()
+			.mapToObj(Character::toString)
+			.filter((letter) -> literals.contains(letter) || literals.contains(fold(lower, letter)))
+			.toList();
+		if (letters.size() > MOST_REPLACED) {
+			return stored(context, lower, text);
+		}
+		String sql = text.sql();
+		for (String letter : letters) {
+			sql = "replace(" + sql + ", '" + letter + "', '" + fold(lower, letter) + "')";
+		}
+		return (lower ? "lower(" : "upper(") + sql + ")";
+	}
+
+	/**
+	 * Return an operand of a stored test for equality or a pattern. It needs no table of
+	 * letters beside literals, and no failure in {@code a = lower(a)}.
+	 */
+	public static String among(Context context, Value value, List<Value> operands) {
+		Value text = value.inner();
+		if (!isFolded(value) || text == null) {
+			return value.sql();
+		}
+		List<Value> others = operands.stream().filter((other) -> other != value).toList();
+		if (others.stream().allMatch((other) -> other.text() != null)) {
+			return beside(context, value.is(Form.LOWER), text,
+					others.stream().map(Value::text).collect(Collectors.joining()));
+		}
+		return others.stream().allMatch((other) -> other.sql().equals(text.sql()))
+				? "iif(" + missesLetter(value.is(Form.LOWER), text.sql()) + ", '', " + builtIn(value) + ")"
+				: value.sql();
 	}
 
 }

@@ -15,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
+import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 
 /**
@@ -45,13 +46,19 @@ public final class Patterns {
 	 */
 	public static @Nullable String like(Context context, Expression.Like like, Value value, Value pattern,
 			@Nullable Value escape) throws SQLException {
-		String start = "((" + Texts.text(context, value) + ")" + (like.negated() ? " NOT" : "");
+		String start = "(("
+				+ Texts.text(context,
+						(context.failsClosed() && pattern.text() != null)
+								? value.withSql(CaseFolding.among(context, value, List.of(pattern))) : value)
+				+ ")" + (like.negated() ? " NOT" : "");
 		if (ignoresCase(context, like)) {
 			String fold = context.backend().caseFunction(true) + "(";
 			String character = (escape != null) ? fold + escape.sql() + ")" : Quoting.literal(BACKSLASH);
 			boolean none = escape != null && escape.known() != null && "".equals(escape.known().literal());
-			Function<Value, String> folded = (text) -> context.failsClosed()
-					? CaseFolding.guarded(context, true, text.sql()) : fold + text.sql() + ")";
+			String literal = pattern.text();
+			Function<Value, String> folded = (text) -> !context.failsClosed() ? fold + text.sql() + ")"
+					: (literal != null) ? CaseFolding.beside(context, true, text, Cases.lower(literal))
+							: CaseFolding.stored(context, true, text);
 			return "(" + folded.apply(value.withSql(Texts.text(context, value))) + (like.negated() ? " NOT" : "")
 					+ " LIKE " + folded.apply(pattern) + (none ? "" : " ESCAPE " + character) + ")";
 		}
