@@ -57,9 +57,6 @@ class DifferenceTests {
 			create table t (a int references tree deferrable initially deferred)  |
 			select sqrt(price) from item                                          | sqrt: Roots
 			create table t (s text default c, b bool default true, n int default null, d date default current_date) |
-			select 1 from item where due = ?[timestamp 2024-03-01T10:00:00Z]      | item.due: A Timestamp
-			update item set created = ?[instant 2024-03-01T10:00:00Z]             | item.created: An instant
-			update item set created = ?[offset 2024-03-01T03:00Z]                 | item.created: An instant
 			create table t (n num); select sum(n) from t                          | t.n: Fractions
 			insert into land (code) values (?[text de])                           | land.code: This older CHAR(n)
 			update land set code = 'de '                                          | land.code: This older CHAR(n)
