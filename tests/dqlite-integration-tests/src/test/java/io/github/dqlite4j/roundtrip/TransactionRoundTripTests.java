@@ -40,6 +40,7 @@ class TransactionRoundTripTests extends AbstractRoundTripTests {
 		// the question for the time, and two queries
 		assertThat(this.proxy.roundTrips(() -> {
 			count(this.connection, "select now()");
+			this.proxy.delayNextResponse();
 			this.connection.commit();
 			count(this.connection, "select 1");
 		})).isEqualTo(3);
