@@ -48,7 +48,7 @@ class RenamingTests {
 	/**
 	 * The words that are written without quotes, as PostgreSQL allows.
 	 */
-	private static final List<String> BARE = List.of("collateral", "random_pick", "over", "dqlite_x", "json_doc",
+	private static final List<String> BARE = List.of("collateral", "random_pick", "over", "a_dqlite_x", "json_doc",
 			"typeof", "sum", "ignore");
 
 	private static final List<String> QUOTED = List.of("COLLATE", "select", "random()", "round(round(", "?1", "it's",
