@@ -183,7 +183,7 @@ class CommittedRowsTests {
 	@Test
 	void virtualColumnThatFailsForSomeRows() throws SQLException {
 		String url = node.url(newDatabase());
-		Sql.execute(url, "CREATE TABLE t (b)", "INSERT INTO t VALUES ('{bad'), ('{\"a\": 1}')",
+		Sql.execute(url + "?verbatim=true", "CREATE TABLE t (b)", "INSERT INTO t VALUES ('{bad'), ('{\"a\": 1}')",
 				"ALTER TABLE t ADD COLUMN a INT AS (json_extract(b, '$.a'))", "ALTER TABLE t ADD COLUMN c AS (a + 1)",
 				"CREATE INDEX i ON t (a) WHERE json_valid(b)");
 		Path file = this.directory.resolve("json.db");
