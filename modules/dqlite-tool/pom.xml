@@ -51,7 +51,6 @@
 		<dependency>
 			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-versions</artifactId>
-			<scope>runtime</scope>
 		</dependency>
 		<dependency>
 			<groupId>info.picocli</groupId>
