@@ -3,7 +3,10 @@ package io.github.dqlite4j.jdbc.internal.dispatch;
 import java.sql.SQLException;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.definitions.clauses.StoredCalculations;
+import io.github.dqlite4j.jdbc.internal.schema.StoredExpression;
 import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
@@ -11,7 +14,6 @@ import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Warns of the triggers and views that take a wide decimal for a text. Earlier drivers
@@ -45,7 +47,9 @@ record TextualDefinitions(Set<String> checked, Catalog catalog) {
 	 */
 	void check(Table table, boolean verbatim) throws SQLException {
 		for (String trigger : table.otherTriggers()) {
-			check(trigger, Difference.TEXTS_IN_TRIGGER);
+			if (!StoredExpression.occursIn(trigger)) {
+				check(trigger, Difference.TEXTS_IN_TRIGGER);
+			}
 		}
 		if (verbatim && table.view() != null && !SystemTables.isDefinedBy(table.sql())) {
 			check(table.sql(), Difference.TEXTS_IN_VIEW);
