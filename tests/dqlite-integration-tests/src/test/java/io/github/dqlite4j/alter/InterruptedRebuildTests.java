@@ -38,7 +38,7 @@ class InterruptedRebuildTests {
 	 * answers the commit. The driver may not ask the other nodes for the outcome.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "INSERT OR ABORT, false, 40001", "COMMIT, true, 08007" })
+	@CsvSource({ "OR ABORT INTO, false, 40001", "COMMIT, true, 08007" })
 	void leavesTheOldTableOrTheNewOne(String request, boolean answered, String state) throws Exception {
 		ClusterProcesses cluster = this.nodes.cluster();
 		String url = cluster.url("db");

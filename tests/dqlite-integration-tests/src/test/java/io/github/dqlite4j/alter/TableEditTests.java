@@ -86,7 +86,7 @@ class TableEditTests {
 			Sql.execute(this.connection,
 					"alter table s alter a type text collate %1$s, alter b type text collate %1$s, alter c type text collate %1$s"
 						.formatted(collation));
-			assertThat(steps).noneMatch((step) -> step.startsWith("INSERT OR ABORT"));
+			assertThat(steps).noneMatch((step) -> step.contains("OR ABORT INTO"));
 			assertThat(Sql.rows(this.connection, "pragma integrity_check")).containsExactly("ok");
 			assertThat(Sql.rows(this.connection, "select a from s where a > 'Y' order by a limit 1"))
 				.containsExactly(collation.contains("C") ? "Y140" : "y114");
@@ -101,7 +101,7 @@ class TableEditTests {
 		this.connection.unwrap(HookableConnection.class).watch((step) -> steps.add(step.sql()));
 		Sql.execute(this.connection, statement);
 		return steps.stream()
-			.anyMatch((step) -> step.matches("(?s)(INSERT OR ABORT|CREATE (UNIQUE )?INDEX|UPDATE main.\"t).*"));
+			.anyMatch((step) -> step.matches("(?s)(INSERT.* OR ABORT INTO|CREATE (UNIQUE )?INDEX|UPDATE main.\"t).*"));
 	}
 
 	@ParameterizedTest
