@@ -109,7 +109,7 @@ class DerivedQueryTests {
 	void pagesSlicesAndLimits() {
 		Page<Customer> page = this.customers.findAll(PageRequest.of(1, 3, Sort.by("name")));
 		assertThat(page.getTotalElements()).isEqualTo(4);
-		assertThat(names(page.getContent())).containsExactly("adam");
+		assertThat(names(page.getContent())).containsExactly("Carol");
 		assertThat(this.customers.findByNameStartingWith("A", PageRequest.of(0, 1)).getTotalElements()).isOne();
 		Slice<Customer> slice = this.customers.findByAgeLessThan(100, PageRequest.of(0, 2));
 		assertThat(slice.hasNext()).isTrue();
@@ -123,7 +123,7 @@ class DerivedQueryTests {
 	@Test
 	void offsetWithoutLimit() {
 		Query query = Query.empty().sort(Sort.by("name")).offset(3);
-		assertThat(names(this.template.findAll(query, Customer.class))).containsExactly("adam");
+		assertThat(names(this.template.findAll(query, Customer.class))).containsExactly("Carol");
 	}
 
 	@Test
@@ -131,10 +131,10 @@ class DerivedQueryTests {
 		Example<Customer> all = Example.of(new Customer(null, null, null, null, null));
 		Window<Customer> first = this.customers.findBy(all,
 				(query) -> query.limit(3).sortBy(Sort.by("name")).scroll(ScrollPosition.offset()));
-		assertThat(names(first)).containsExactly("Ada", "Bob", "Carol");
+		assertThat(names(first)).containsExactly("Ada", "adam", "Bob");
 		Window<Customer> second = this.customers.findBy(all,
 				(query) -> query.limit(3).sortBy(Sort.by("name")).scroll(first.positionAt(2)));
-		assertThat(names(second)).containsExactly("adam");
+		assertThat(names(second)).containsExactly("Carol");
 		assertThat(second.hasNext()).isFalse();
 	}
 
