@@ -183,8 +183,11 @@
 										<include>**/guard/*Tests.java</include>
 										<include>**/failover/ClusterIdentityTests.java</include>
 										<include>**/failover/TransactionReplayTests.java</include>
+										<include>**/functions/CollatedPlanTests.java</include>
 										<include>**/functions/FunctionExampleTests.java</include>
 										<include>**/functions/SchemaMarkTests.java</include>
+										<include>**/functions/SessionClockTests.java</include>
+										<include>**/functions/TextFunctionPropertyTests.java</include>
 										<include>**/transaction/LeaderLostInTransactionTests.java</include>
 										<include>**/transaction/NestedLockTests.java</include>
 										<include>**/transaction/*RowLock*Tests.java</include>

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.annotation.Bean;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
@@ -47,6 +47,12 @@ class ArchitectureTests {
 
 	private static final String AUTO_CONFIGURE = BASE + "spring.boot.autoconfigure..";
 
+	/**
+	 * The engine calls these, so that a function is written only once for it and the
+	 * driver.
+	 */
+	private static final String JAVA_FUNCTIONS = ".*\\.jdbc\\.internal\\.values\\.JavaFunction(s|\\$Failure)?";
+
 	private static final JavaClasses production = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
 		.importPackages("io.github.dqlite4j");
@@ -67,7 +73,8 @@ class ArchitectureTests {
 		check(noClasses().that()
 			.resideInAPackage(BASE + layer + "..")
 			.should()
-			.dependOnClassesThat(resideInAPackage("io.github.dqlite4j..").and(resideOutsideOfPackages(allowed))));
+			.dependOnClassesThat(resideInAPackage("io.github.dqlite4j..").and(resideOutsideOfPackages(allowed))
+				.and(not(nameMatching(layer.equals("node") ? JAVA_FUNCTIONS : "")))));
 	}
 
 	@Test

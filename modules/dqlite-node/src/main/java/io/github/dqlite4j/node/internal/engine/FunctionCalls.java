@@ -3,14 +3,12 @@ package io.github.dqlite4j.node.internal.engine;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
-import java.sql.SQLTransientException;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.values.JavaFunction;
+import io.github.dqlite4j.jdbc.internal.values.JavaFunction.Failure;
 
 /**
  * Answers the engine's calls of the functions of a {@link FunctionBridge}. Arguments and
@@ -71,7 +69,7 @@ final class FunctionCalls {
 				fetch(result);
 			}
 			else {
-				answer(this.functions.get(function), arguments, result);
+				write(answer(this.functions.get(function), arguments), result);
 			}
 		}
 		catch (Throwable ex) {
@@ -79,39 +77,32 @@ final class FunctionCalls {
 		}
 	}
 
-	private void answer(JavaFunction function, long arguments, long result) {
-		try {
-			@Nullable Object[] values = new Object[function.arity()];
-			for (int i = 0; i < values.length; i++) {
-				values[i] = read(function, arguments + (long) i * SIZE);
+	private static @Nullable Object answer(JavaFunction function, long arguments) {
+		@Nullable Object[] values = new Object[function.arity()];
+		for (int i = 0; i < values.length; i++) {
+			long value = arguments + (long) i * SIZE;
+			if (word(value + LENGTH) > LARGEST_ARGUMENT) {
+				return new Failure("[54000] A value of " + word(value + LENGTH) + " bytes is too large for "
+						+ function.name() + ", which takes a sixteenth of the heap of the leader's JVM. Give that a"
+						+ " larger -Xmx", true);
 			}
-			write(function.call(values), result);
+			values[i] = read(value);
 		}
-		catch (SQLException ex) {
-			offer(new Bytes((ex instanceof SQLTransientException) ? SHORTAGE : ERROR,
-					JavaFunction.message(ex).getBytes(StandardCharsets.UTF_8)), result);
-		}
+		return function.answer(values);
 	}
 
-	private static @Nullable Object read(JavaFunction function, long value) throws SQLException {
+	private static @Nullable Object read(long value) {
 		return switch ((int) word(value)) {
 			case INTEGER -> Long.valueOf(word(value + CONTENT));
 			case FLOAT -> Double.valueOf(Double.longBitsToDouble(word(value + CONTENT)));
-			case TEXT -> new String(bytes(function, value), StandardCharsets.UTF_8);
-			case BLOB -> bytes(function, value);
+			case TEXT -> new String(bytes(value), StandardCharsets.UTF_8);
+			case BLOB -> bytes(value);
 			default -> null;
 		};
 	}
 
-	private static byte[] bytes(JavaFunction function, long value) throws SQLException {
-		long length = word(value + LENGTH);
-		if (length > LARGEST_ARGUMENT) {
-			throw new SQLTransientException(
-					"A value of " + length + " bytes is too large for " + function.name()
-							+ ", which takes a sixteenth of the heap of the leader's JVM. Give that a larger -Xmx",
-					SqlState.PROGRAM_LIMIT_EXCEEDED);
-		}
-		byte[] bytes = new byte[(int) length];
+	private static byte[] bytes(long value) {
+		byte[] bytes = new byte[(int) word(value + LENGTH)];
 		MemorySegment.copy(MEMORY, ValueLayout.JAVA_BYTE, word(value + CONTENT), bytes, 0, bytes.length);
 		return bytes;
 	}
@@ -128,6 +119,8 @@ final class FunctionCalls {
 				setWord(result, FLOAT);
 			}
 			case String text -> offer(new Bytes(TEXT, text.getBytes(StandardCharsets.UTF_8)), result);
+			case Failure failure -> offer(new Bytes(failure.isTransient() ? SHORTAGE : ERROR,
+					failure.message().getBytes(StandardCharsets.UTF_8)), result);
 			default -> offer(new Bytes(BLOB, (byte[]) value), result);
 		}
 	}

@@ -64,10 +64,32 @@ public record JavaFunction(String name, int arity, int required, Body body) {
 	}
 
 	/**
+	 * Like {@link #call}, for the node, which knows nothing of JDBC.
+	 * @return the result, or a {@link Failure}
+	 */
+	public @Nullable Object answer(@Nullable Object... values) {
+		try {
+			return call(values);
+		}
+		catch (SQLException ex) {
+			return new Failure(message(ex), ex instanceof SQLTransientException);
+		}
+	}
+
+	/**
 	 * Return the error of a function as SQLite passes it on to the driver.
 	 */
 	public static String message(SQLException ex) {
 		return "[" + ex.getSQLState() + "] " + ex.getMessage();
+	}
+
+	/**
+	 * The error of a call.
+	 *
+	 * @param message its text, which begins with the SQLState in brackets
+	 * @param isTransient whether another call with the same values might succeed
+	 */
+	public record Failure(String message, boolean isTransient) {
 	}
 
 	/**
