@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
+import io.github.dqlite4j.jdbc.internal.schema.KnownTypes;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
@@ -51,13 +52,13 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 	private static final int LONGEST_VARCHAR = 65_535;
 
 	private static final Set<String> SPECIAL_TYPES = Set.of("uuid", "citext", "varchar_ignorecase", "json", "jsonb",
-			"inet", "cidr", "macaddr");
+			"inet", "cidr", "macaddr", "timetz");
 
 	/** The names of a {@code char(n)}. MySQL's enums have the same type in JDBC. */
 	private static final Set<String> PADDED_TYPES = Set.of("bpchar", "char", "character", "nchar");
 
 	/** The declaration for the type money. */
-	private static final String MONEY = "DOUBLE";
+	private static final String MONEY = "NUMERIC";
 
 	private static final int MOST_DIGITS = 1_000;
 
@@ -73,14 +74,27 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 				: "YES".equals(row.getString("IS_GENERATEDCOLUMN")) ? Origin.COMPUTED : Origin.GIVEN;
 		return new ForeignColumn(row.getString("COLUMN_NAME"), type(row.getInt("DATA_TYPE"), typeName, size), size,
 				row.getInt("DECIMAL_DIGITS"), row.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls, origin,
-				row.getString("COLUMN_DEF"),
-				SPECIAL_TYPES.contains(typeName) ? typeName.toUpperCase(Locale.ROOT)
-						: (row.getInt("DATA_TYPE") == Types.ARRAY)
-								? arrayType(typeName, size, row.getInt("DECIMAL_DIGITS"))
-								: typeName.equals("money") ? MONEY
-										: (PADDED_TYPES.contains(typeName) && size > 0 && size <= LONGEST_VARCHAR)
-												? "CHAR(" + size + ")" : enumType,
+				row.getString("COLUMN_DEF"), (enumType != null) ? enumType : specialType(row, typeName, size),
 				collation);
+	}
+
+	/**
+	 * A type whose values are only kept as texts keeps its name, so that what would need
+	 * their meaning is refused.
+	 */
+	private static @Nullable String specialType(ResultSet row, String name, int size) throws SQLException {
+		int type = row.getInt("DATA_TYPE");
+		if (type == Types.ARRAY) {
+			return arrayType(name, size, row.getInt("DECIMAL_DIGITS"));
+		}
+		if (SPECIAL_TYPES.contains(name)
+				|| type == Types.OTHER && name.matches("\\w+") && !KnownTypes.isUnknown(name)) {
+			return name.toUpperCase(Locale.ROOT);
+		}
+		if (PADDED_TYPES.contains(name) && size > 0 && size <= LONGEST_VARCHAR) {
+			return "CHAR(" + size + ")";
+		}
+		return name.equals("money") ? MONEY : (name.equals("bit") && size > 1) ? "BIT(" + size + ")" : null;
 	}
 
 	/**
@@ -108,8 +122,10 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 	private static int type(int type, String name, int size) {
 		return switch (name) {
 			case "timestamptz" -> Types.TIMESTAMP_WITH_TIMEZONE;
-			case "timetz" -> Types.TIME_WITH_TIMEZONE;
-			case "uuid" -> Types.VARCHAR;
+			case "uuid", "timetz" -> Types.VARCHAR;
+			case "money" -> Types.NUMERIC;
+			case "int unsigned", "integer unsigned" -> Types.BIGINT;
+			case "smallint unsigned" -> Types.INTEGER;
 			// a large object of PostgreSQL
 			case "oid" -> Types.BLOB;
 			default -> (type == Types.BIT && size > 1) ? Types.VARCHAR : type;
@@ -167,7 +183,7 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 		return declaration + " DEFAULT " + this.expression;
 	}
 
-	private String declaredType() {
+	String declaredType() {
 		if (this.specialType != null) {
 			return JsonColumns.keepingText(this.specialType);
 		}

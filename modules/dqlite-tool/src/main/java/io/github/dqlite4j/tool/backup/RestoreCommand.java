@@ -69,6 +69,11 @@ public final class RestoreCommand implements Callable<Integer> {
 	/** The moment that was taken from an archive, for the report. */
 	private final Map<String, Object> origin = new LinkedHashMap<>();
 
+	/**
+	 * Whether the file is the tool's own copy, whose checksum says nothing of the source.
+	 */
+	private boolean staged;
+
 	/** The files of the backup that have matched a checksum. */
 	private final List<CheckedFile> soundFiles = new ArrayList<>();
 
@@ -160,6 +165,7 @@ public final class RestoreCommand implements Callable<Integer> {
 		try (TemporaryDirectory directory = TemporaryDirectory.create()) {
 			boolean verbatim = !url && Dump.isForSqlite(Path.of(this.source), this.encoding, this.mysql,
 					this.cluster.connectionOptions().verbatim());
+			this.staged = true;
 			Staged staged = stage(directory.path(), options.toBuilder().verbatim(verbatim).build(), url);
 			int status = restore(options, staged.file(), name);
 			staged.omissions().forEach((omission) -> this.output.err().println("Not copied: " + omission));
@@ -476,7 +482,7 @@ public final class RestoreCommand implements Callable<Integer> {
 		row.put("branches", versions.branches());
 		row.put("tags", versions.tags());
 		row.put("foreign_key_violations", result.violations());
-		row.put("checksum_verified", verified);
+		row.put("checksum_verified", verified && !this.staged);
 		this.output.row(row);
 	}
 

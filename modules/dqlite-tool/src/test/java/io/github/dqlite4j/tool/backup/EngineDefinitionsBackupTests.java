@@ -95,8 +95,9 @@ class EngineDefinitionsBackupTests {
 		Path dump = Files.writeString(this.directory.resolve("dump.sql"),
 				"CREATE TABLE word (w text UNIQUE); INSERT INTO word VALUES ('a'), ('B');");
 		try (EarlierEngineProxy earlier = EarlierEngineProxy.withoutForms(node.address())) {
-			Tool.run("restore", "--url", "jdbc:dqlite://" + earlier.address() + "/" + node.database(), dump.toString())
-				.ok();
+			Tool restore = Tool.run("restore", "--url", "jdbc:dqlite://" + earlier.address() + "/" + node.database(),
+					dump.toString());
+			assertThat(restore.ok().out()).containsPattern("checksum_verified: +false");
 		}
 		assertThat(Sql.rows(node.url(), "SELECT w FROM word ORDER BY w")).containsExactly("B", "a");
 	}

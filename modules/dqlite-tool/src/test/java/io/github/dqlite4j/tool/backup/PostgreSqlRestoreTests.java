@@ -5,15 +5,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.Driver;
 
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.testing.Tool;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.postgresql.Driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -30,6 +32,11 @@ class PostgreSqlRestoreTests {
 			create type pair as (a int, b int);
 			create table form (weight real, code char(4) unique, host inet, doc jsonb, made timestamp);
 			insert into form values (4.2, 'AB', '2001:DB8::1/64', '{"b":1.50,"a":2}', '2024-06-01 10:00');
+			create table kept (id int primary key, n serial, wait interval, span int4range, daily timetz, flags bit(4), cost money);
+			insert into kept values (1, default, '1 day 2 hours', '[1,5)', '10:00+02', B'0101', 1234.5);
+			create table counted (id serial primary key);
+			insert into counted values (default), (default);
+			delete from counted where id = 2;
 			create table code (plain text, c text collate "C");
 			insert into code values ('a', 'a'), ('B', 'B');
 			create table t (id uuid primary key, "Owner" text collate "sv-x-icu", n int check (n is not null), span int4range,
@@ -74,8 +81,18 @@ class PostgreSqlRestoreTests {
 					"COLLATE of t.Owner", "CONSTRAINT t_span_excl of t", "DOMAIN amount", "FUNCTION twice(integer)",
 					"GRANT", "MATERIALIZED VIEW total", "PARTITIONS of log", "POLICY mine of t", "PROCEDURE tidy()",
 					"ROW LEVEL SECURITY of t", "RULE keep of t", "SCHEMA audit", "TYPE pair", "TYPE of t.span",
-					"TYPE of post.grid", "GENERATED ALWAYS of post.id", "INCREMENT of post",
+					"TYPE of kept.wait", "TYPE of kept.span", "TYPE of kept.daily", "TYPE of kept.flags",
+					"TYPE of kept.cost", "TYPE of post.grid", "GENERATED ALWAYS of post.id", "INCREMENT of post",
 					"OPERATOR public.===(integer,integer)");
+			String kept = "select wait, span, daily, flags from kept";
+			assertThat(Sql.rows(target, kept)).isEqualTo(Sql.rows(source + "benchmark", kept));
+			assertThat(Sql.rows(target, "select cost + 0.01 from kept")).containsExactly("1234.51");
+			assertThat(Sql.rows(target, "insert into counted default values returning id")).containsExactly("3");
+			for (String refused : List.of("select max(wait) from kept", "select id from kept where wait > '1 hour'",
+					"insert into kept (id) values (3000000000)", "insert into counted values (3000000000)")) {
+				assertThatExceptionOfType(SQLException.class).as(refused)
+					.isThrownBy(() -> Sql.execute(target, refused));
+			}
 			String forms = "select weight, code, length(code), host, doc, made from form where weight = 4.2::real and code = 'AB'";
 			assertThat(Sql.rows(target, forms)).hasSize(1).isEqualTo(Sql.rows(source + "benchmark", forms));
 			assertThat(Tool.run("convert", target).ok().out()).isEqualTo("There is nothing to convert.\n");
