@@ -31,6 +31,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.RowStream;
@@ -65,7 +67,6 @@ import io.github.dqlite4j.jdbc.type.DqliteBlob;
 import io.github.dqlite4j.jdbc.type.DqliteClob;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.RowBatch;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A connection to the database of a cluster. It follows the leader: outside of a
@@ -505,6 +506,17 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	 */
 	public List<String> translate(String sql, Action<String> emptyNode) throws SQLException {
 		return locked(() -> new Preview(this.runner, this.hooked).of(parse(nativeSQL(sql)), emptyNode));
+	}
+
+	/**
+	 * Return what the engine would get for one query or write, with the parameters that
+	 * the driver adds. This is no API.
+	 * @param sql the statement
+	 * @return its translation
+	 * @throws SQLException if the driver would refuse it
+	 */
+	public Translation translation(String sql) throws SQLException {
+		return locked(() -> new Preview(this.runner, this.hooked).translation(parse(sql).getFirst()));
 	}
 
 	@Override

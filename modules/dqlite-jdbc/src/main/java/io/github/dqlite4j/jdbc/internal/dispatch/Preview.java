@@ -4,14 +4,16 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.execution.Action;
 import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tells what the statements of a text become. It only reads the schema. Steps depend on
@@ -60,6 +62,13 @@ public record Preview(Runner runner, @Nullable HookedStatements hook) {
 			}
 		}
 		return texts;
+	}
+
+	/**
+	 * Return the translation of a statement that has no steps.
+	 */
+	public Translation translation(SqlStatement statement) throws SQLException {
+		return this.runner.translations().ofCurrentSchema(statement).translation();
 	}
 
 	private static boolean hasSteps(SqlStatement statement) throws SQLException {

@@ -36,11 +36,12 @@ public final class CitextColumn {
 	}
 
 	/**
-	 * Return whether a column has such a type, and still the old collation. A change to
+	 * Return whether a column has such a type, and the old collation or none. A change to
 	 * its own type converts it.
 	 */
 	public static boolean isOld(Table table, Table.Column column) {
-		return isType(column.declaredType()) && "NOCASE".equalsIgnoreCase(table.collation(column));
+		String collation = table.collation(column);
+		return isType(column.declaredType()) && (collation == null || collation.equalsIgnoreCase("NOCASE"));
 	}
 
 }

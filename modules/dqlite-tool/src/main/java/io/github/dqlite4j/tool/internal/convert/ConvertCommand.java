@@ -129,7 +129,7 @@ public final class ConvertCommand implements Callable<Integer> {
 	private void report(Map<Target, Survey> surveys) {
 		List<Map<String, @Nullable Object>> json = new ArrayList<>();
 		surveys.forEach((target, survey) -> {
-			List<Finding> findings = Stream.of(survey.changes(), survey.plan().kept(), survey.obstacles())
+			List<Finding> findings = Stream.of(survey.changes(), survey.kept(), survey.obstacles())
 				.flatMap(List::stream)
 				.toList();
 			if (target.branch() != null && !findings.isEmpty()) {

@@ -29,10 +29,7 @@ record OldSpelling(String column, String condition, String replacement) {
 		List<OldSpelling> found = new ArrayList<>();
 		for (Table.Column column : table.before().columns()) {
 			String name = Quoting.identifier(column.name());
-			Respelling rule = (column.generated()
-					|| table.columns()
-						.stream()
-						.anyMatch((old) -> old.column().equals(column.name()) && old.value() != null)
+			Respelling rule = (column.generated() || table.converts(column.name())
 					|| uses.asksForSpelling(column.name())) ? null : Respelling.of(column, uses);
 			String condition = (rule != null) ? rule.conditionWithoutLoss(name) : null;
 			if (rule != null && condition != null && database.number("SELECT EXISTS (SELECT 1 FROM main."

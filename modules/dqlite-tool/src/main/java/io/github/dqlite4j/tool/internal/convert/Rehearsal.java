@@ -16,13 +16,11 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
-import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.internal.schema.DefiningRows;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
 
 /**
@@ -157,13 +155,8 @@ final class Rehearsal implements Closeable {
 				Savepoint start = copy.connection().setSavepoint();
 				alter(table, "ALTER TABLE main." + Quoting.name(table) + " ADD " + NEW_COLUMN + " " + column.type(),
 						copy);
-				String sent = copy.connection()
-					.unwrap(DqliteConnection.class)
-					.translate("UPDATE main." + Quoting.name(table) + " SET " + NEW_COLUMN + " = " + column.value(),
-							() -> "")
-					.getFirst();
-				Statement.Change update = (Statement.Change) StatementParser
-					.parse(SqlParser.parse(sent).getFirst().sql());
+				Statement.Change update = (Statement.Change) StatementParser.parse(copy
+					.translated("UPDATE main." + Quoting.name(table) + " SET " + NEW_COLUMN + " = " + column.value()));
 				// the message of a failure names the column
 				values.put(column.column(),
 						"(" + update.assignments()

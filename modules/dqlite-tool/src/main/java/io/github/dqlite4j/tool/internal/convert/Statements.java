@@ -9,8 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.DqliteConnection;
+import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
+import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.versions.internal.storage.Literals;
 
 /**
  * Runs SQL on a cluster, on the node of a rehearsal or in a SQLite file.
@@ -45,6 +53,23 @@ record Statements(Connection connection) {
 			statement.setEscapeProcessing(false);
 			statement.execute(sql);
 		}
+	}
+
+	/**
+	 * Return what the engine would get for a statement. The parameters that the driver
+	 * adds, such as the rules of a zone, become literals.
+	 */
+	String translated(String sql) throws SQLException {
+		Translation translation = this.connection.unwrap(DqliteConnection.class).translation(sql);
+		@Nullable Object[] values = translation.bind(new Object[0], (_) -> null);
+		StringBuilder text = new StringBuilder(Placeholders.numbered(translation.statement().sql(), false));
+		for (SqlToken token : SqlTokens.all(text.toString()).reversed()) {
+			if (token.type() == SqlToken.Type.PARAMETER) {
+				text.replace(token.start(), token.end(),
+						Literals.of(values[Integer.parseInt(token.text().substring(1)) - 1]));
+			}
+		}
+		return text.toString();
 	}
 
 	/**

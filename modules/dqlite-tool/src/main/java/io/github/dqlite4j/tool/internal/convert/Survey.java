@@ -15,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
 import io.github.dqlite4j.tool.internal.findings.Finding;
+import io.github.dqlite4j.tool.internal.findings.Respelling;
 
 /**
  * What a {@link Plan} would do to the rows of a database. It only reads, and takes no
@@ -34,12 +35,15 @@ final class Survey {
 
 	private final List<Finding> changes = new ArrayList<>();
 
+	private final List<Finding> kept = new ArrayList<>();
+
 	private final List<Finding> obstacles = new ArrayList<>();
 
 	private Survey(Statements database, Plan plan, int examples) {
 		this.database = database;
 		this.plan = plan;
 		this.examples = examples;
+		this.kept.addAll(plan.kept());
 		this.obstacles.addAll(plan.questions());
 	}
 
@@ -87,6 +91,7 @@ final class Survey {
 			}
 		}
 		if (computable) {
+			findKeptValues(converted);
 			found.findLostDigits();
 			found.findInDefinitions();
 		}
@@ -119,6 +124,45 @@ final class Survey {
 		}
 		if (!column.generated() || finding.count() > 0) {
 			this.changes.add(finding);
+		}
+	}
+
+	/**
+	 * Name the values that stay although their column would refuse them, or store them in
+	 * another way.
+	 */
+	private void findKeptValues(ConvertedRows converted) throws SQLException {
+		Table table = converted.table().after();
+		for (Table.Column column : table.columns()) {
+			Respelling rule = Respelling.of(column, table.spellingUses());
+			if (rule == null || column.generated() || converted.table().converts(column.name())) {
+				continue;
+			}
+			Finding finding = new Finding("kept", column.table(), column.name(),
+					(count) -> "an old or invalid value stays in " + Finding.counted(count, "row"))
+				.withAdvice("'dqlite check' says how to repair them");
+			this.database.forEach(
+					"SELECT " + converted.keyColumns() + "+" + Quoting.identifier(column.name()) + converted.from(),
+					(row) -> {
+						Object read = row.getObject(converted.behindKey());
+						Object value = (read instanceof Integer number) ? Long.valueOf(number) : read;
+						if (value != null && !isCurrent(value, column, rule) && finding.occurs(this.examples)) {
+							finding.add(converted.key(row), value, Finding.show(value));
+						}
+					});
+			if (finding.count() > 0) {
+				this.kept.add(finding);
+			}
+		}
+	}
+
+	private static boolean isCurrent(Object value, Table.Column column, Respelling rule) {
+		try {
+			column.check(value);
+			return rule.replacement(value) == null;
+		}
+		catch (SQLException _) {
+			return false;
 		}
 	}
 
@@ -172,6 +216,13 @@ final class Survey {
 	 */
 	List<Finding> changes() {
 		return this.changes.stream().sorted(Comparator.comparing(Finding::table)).toList();
+	}
+
+	/**
+	 * Return the old definitions and values that stay.
+	 */
+	List<Finding> kept() {
+		return this.kept;
 	}
 
 	List<Finding> obstacles() {

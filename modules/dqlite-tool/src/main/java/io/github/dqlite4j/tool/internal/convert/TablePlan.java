@@ -32,6 +32,13 @@ record TablePlan(Table before, Table after, List<ColumnConversion> columns, Map<
 	}
 
 	/**
+	 * Return whether the change of its type gives a column new values.
+	 */
+	boolean converts(String column) {
+		return this.columns.stream().anyMatch((old) -> old.column().equals(column) && old.value() != null);
+	}
+
+	/**
 	 * An index.
 	 *
 	 * @param subject what it is, such as {@code index by_name} or {@code key (a, b)}

@@ -308,7 +308,9 @@ class ConvertCommandTests {
 				create table loose (id integer primary key, active boolean, due date, data bytea, price numeric(6,2));
 				insert into loose values (1, 'true', '2024-03-01 00:00:00', '\\x00ff', 1.234),
 				(2, 'maybe', '2024-03-01 10:00:00', x'01', 2)""");
-		apply();
+		assertThat(apply()).contains("loose.active: an old or invalid value stays in 1 row\n    id=2: 'maybe'",
+				"loose.due: an old or invalid value stays in 1 row",
+				"loose.price: an old or invalid value stays in 1 row");
 		assertThat(stored("select +active, +due, hex(data), +price from loose"))
 			.containsExactly("1|2024-03-01|00FF|1.234", "maybe|2024-03-01 10:00:00|01|2");
 	}
@@ -345,6 +347,27 @@ class ConvertCommandTests {
 		apply(Stream.concat(Stream.of(zones), Stream.of("--attribute", "*=date", "--attribute", "Visit.made=local"))
 			.toArray(String[]::new));
 		assertThat(Sql.rows(node.url(), "select made from visit")).containsExactly("2024-06-01 10:00:00");
+	}
+
+	@Test
+	void previewHasTheTimesOfTheZone() throws Exception {
+		writeVerbatim("""
+				create table visit (id integer primary key, made timestamp unique);
+				insert into visit values (1, '2024-10-27 00:30:00.5Z'), (2, '2024-10-27 01:30:00.5Z')""");
+		String[] options = { "--time-zone", "Europe/Berlin", "--hibernate-time-zone", "none", "--attribute",
+				"*=local" };
+		assertThat(stopped(options)).contains("id=1: '2024-10-27 00:30:00.5Z' becomes '2024-10-27 02:30:00.500000000'",
+				"id=2: ('2024-10-27 02:30:00.500000000') is also the key of the row with id=1");
+		writeVerbatim("delete from visit where id = 2");
+		apply(options);
+		assertThat(stored("select +made from visit")).containsExactly("2024-10-27 02:30:00.500000000");
+	}
+
+	@Test
+	void citextWithoutACollationIsOld() throws Exception {
+		writeVerbatim("create table account (mail citext unique); insert into account values ('a@x')");
+		apply();
+		assertRefused("insert into account values ('A@x')", "23505");
 	}
 
 	@Test
