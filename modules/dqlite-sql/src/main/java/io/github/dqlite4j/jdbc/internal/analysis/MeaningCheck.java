@@ -74,15 +74,15 @@ final class MeaningCheck {
 	}
 
 	/**
-	 * Such a value and its text are the same here. An amount also becomes a number,
-	 * unless it has a currency.
+	 * Such a value and its text are the same here. A column of amounts also becomes a
+	 * decimal.
 	 */
 	private void cast(Expression operand, String declared) throws SQLException {
 		FormlessType target = FormlessType.named(declared);
 		Kind kind = SqlType.declared(declared).kind();
 		if (in(operand) instanceof Subject subject) {
-			if (subject.type() != target && kind != Kind.TEXT
-					&& !(subject.type() == FormlessType.MONEY && kind == Kind.DECIMAL)) {
+			if (subject.type() != target && kind != Kind.TEXT && !(subject.type() == FormlessType.MONEY
+					&& kind == Kind.DECIMAL && this.analysis.of(operand).column() != null)) {
 				refuse("A cast to " + declared + " of", subject);
 			}
 		}

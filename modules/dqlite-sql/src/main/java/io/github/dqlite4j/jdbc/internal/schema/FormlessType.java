@@ -1,11 +1,14 @@
 package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.sql.SQLException;
+import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
 
 /**
  * The types that have several spellings of a value, and no {@link StoredForm}. A column
@@ -31,6 +34,8 @@ public enum FormlessType {
 			"Calculate in the application");
 
 	private static final FormlessType[] ALL = values();
+
+	private static final Pattern LAST_FIELD = Pattern.compile("(?i)\\b(YEAR|MONTH|DAY|HOUR|MINUTE)$");
 
 	private final Pattern names;
 
@@ -61,6 +66,24 @@ public enum FormlessType {
 	 */
 	public static @Nullable FormlessType of(Table.@Nullable Column column) {
 		return (column != null && column.type().kind() == SqlType.Kind.UNKNOWN) ? named(column.declaredType()) : null;
+	}
+
+	/**
+	 * Return a parameter or literal for a column. SQLite would make a number of the
+	 * interval {@code '90'}, which stands for Hibernate's nanoseconds, so it gets its
+	 * unit. It would also drop the first zero of the time {@code '040506'}.
+	 */
+	public static Object withoutBareNumber(Table.Column column, Object value) throws SQLException {
+		FormlessType type = (value instanceof String text && Decimals.isNumeric(text)) ? of(column) : null;
+		if (type == TIME) {
+			throw Unsupported.of("A time of only digits for " + column.fullName(), "Write it like 04:05:06+00");
+		}
+		if (type != INTERVAL || Decimals.of(value).signum() == 0) {
+			return value;
+		}
+		Matcher field = LAST_FIELD.matcher(column.declaredType());
+		return value.toString().strip() + " " + (field.find() ? field.group(1).toLowerCase(Locale.ROOT) : "second")
+				+ "s";
 	}
 
 	/**

@@ -20,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
-import io.github.dqlite4j.jdbc.internal.translation.numbers.Reals;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
@@ -58,7 +57,7 @@ public final class Casts {
 		Value value = Coercions.withoutTimeWord(context, given, type);
 		return switch (type.kind()) {
 			case DECIMAL -> StoredDecimals.castOf(context, value,
-					castToDecimal(context, Reals.forDecimal(context, value), type, plain));
+					castToDecimal(context, Coercions.forDecimal(context, value), type, plain));
 			case INTEGER -> Value.of(plain.of(whole(context, value, type)), castType(type), Form.STORED);
 			case TEXT -> {
 				boolean isRespelled = value.kind().isTemporal() && !context.isForOtherEngine();

@@ -12,6 +12,7 @@ import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
+import io.github.dqlite4j.jdbc.internal.schema.FormlessType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
@@ -85,7 +86,7 @@ public final class Coercions {
 		if (type.isWide() || given.isWide()) {
 			context.findings().note(Feature.WIDE_DECIMAL);
 		}
-		Value value = withoutTimeWord(context, (type.kind() == Kind.DECIMAL) ? Reals.forDecimal(context, given) : given,
+		Value value = withoutTimeWord(context, (type.kind() == Kind.DECIMAL) ? forDecimal(context, given) : given,
 				type);
 		if (value.known() != null) {
 			return known(context, value, type, name);
@@ -129,6 +130,19 @@ public final class Coercions {
 	 */
 	static boolean isJsonText(Context context, Value value) {
 		return value.is(Kind.JSON) && (value.column() == null || value.type().keepsText()) && context.checksOnNode();
+	}
+
+	/**
+	 * Return what a conversion to a decimal starts from. An amount of {@code money} has
+	 * two places, and PostgreSQL writes it like {@code -$1,234.50}.
+	 */
+	static Value forDecimal(Context context, Value value) throws SQLException {
+		if (value.column() == null || FormlessType.of(value.column()) != FormlessType.MONEY) {
+			return Reals.forDecimal(context, value);
+		}
+		String number = "iif(typeof(%1$s) = 'text', replace(replace(replace(replace(%1$s, '$', ''), ',', ''), '(', '-'), ')', ''), %1$s)";
+		return DecimalSql.fit(context, Value.of(number.formatted(value.sql()), Kind.UNKNOWN), SqlType.decimal(2),
+				"text", value.column().fullName());
 	}
 
 	/**

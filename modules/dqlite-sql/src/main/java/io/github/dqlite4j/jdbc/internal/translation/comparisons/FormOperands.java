@@ -135,7 +135,8 @@ public final class FormOperands {
 	 * Return the results of one expression or column in their common type, or
 	 * {@code null} if that has no form.
 	 */
-	static @Nullable List<Value> unified(Context context, List<Value> values) throws SQLException {
+	static @Nullable List<Value> unified(Context context, List<Value> given) throws SQLException {
+		List<Value> values = ledBy(given.stream().filter(FormOperands::isTyped).findFirst().orElse(null), given);
 		StoredForm form = formOf(values);
 		List<Value> typed = values.stream().filter((value) -> !value.is(Kind.NULL)).toList();
 		if (form == StoredForm.CHAR) {
@@ -154,6 +155,29 @@ public final class FormOperands {
 					Form.STORED));
 		}
 		return unified;
+	}
+
+	/**
+	 * Return the results of one expression, where a {@code char(n)} meets other texts.
+	 * PostgreSQL takes the type of the first, which in a CASE is that of ELSE.
+	 */
+	public static List<Value> ledBy(@Nullable Value first, List<Value> values) {
+		if (first == null || !isTyped(first) || formOf(values) != StoredForm.CHAR
+				|| !values.stream().allMatch((value) -> value.is(Kind.TEXT) || value.is(Kind.NULL))) {
+			return values;
+		}
+		boolean isChar = becomesChar(first);
+		SqlType type = isChar ? CharValues.type(-1).withForm(StoredForm.PADDED) : SqlType.of(Kind.TEXT);
+		return values.stream()
+			.map((value) -> (!isTyped(value) || becomesChar(value) == isChar) ? value
+					: Value.of(CharValues.trimmed(value).sql(), type, Form.STORED).from(value.origin()))
+			.toList();
+	}
+
+	private static boolean isTyped(Value value) {
+		Expression node = value.origin().node();
+		return !value.is(Kind.NULL) && !(node instanceof Expression.Literal || node instanceof Expression.Parameter)
+				&& (value.known() == null || value.type().keepsText());
 	}
 
 	private static List<Value> chars(Context context, List<Value> values, List<Value> typed) throws SQLException {
@@ -176,10 +200,8 @@ public final class FormOperands {
 	}
 
 	private static boolean becomesChar(Value value) {
-		Expression node = value.origin().node();
 		return CharValues.isChar(value) || value.type().form() == StoredForm.PADDED || isOlder(value, StoredForm.CHAR)
-				|| value.is(Kind.TEXT) && (node instanceof Expression.Literal || node instanceof Expression.Parameter
-						|| value.known() != null && !value.type().keepsText());
+				|| value.is(Kind.TEXT) && !isTyped(value);
 	}
 
 	private static boolean becomesReal(Context context, Value value) {

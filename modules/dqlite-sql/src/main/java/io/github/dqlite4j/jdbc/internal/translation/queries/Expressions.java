@@ -35,6 +35,7 @@ import io.github.dqlite4j.jdbc.internal.translation.checks.OverflowGuards;
 import io.github.dqlite4j.jdbc.internal.translation.checks.SemanticDifferences;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.CommonType;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.Comparisons;
+import io.github.dqlite4j.jdbc.internal.translation.comparisons.FormOperands;
 import io.github.dqlite4j.jdbc.internal.translation.comparisons.NullOrder;
 import io.github.dqlite4j.jdbc.internal.translation.indexes.IndexConditions;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonPaths;
@@ -455,7 +456,8 @@ public final class Expressions {
 		if (given.stream().allMatch((value) -> Intervals.inCalculation(value).interval() != null)) {
 			return Intervals.choice(given, (parts) -> text.copy().put(choice.results(), parts).text());
 		}
-		List<Value> results = CommonType.unify(this.context, given);
+		Value otherwise = (given.size() > choice.conditions().size()) ? given.getLast() : null;
+		List<Value> results = CommonType.unify(this.context, FormOperands.ledBy(otherwise, given));
 		return results.get(0).picked(text.put(choice.results(), results.stream().map(Value::sql).toList()).text());
 	}
 

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.SqliteTimeFunctions;
 import io.github.dqlite4j.jdbc.internal.schema.EngineNames;
+import io.github.dqlite4j.jdbc.internal.schema.FormlessType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -96,6 +98,10 @@ public record DefaultSql(StoredSql stored, Table.Column column) {
 	 * @param text the literal without its quotes
 	 */
 	private String constant(Value value, String sql, String text) throws SQLException {
+		if (value.is(SqlType.Kind.TEXT) && FormlessType.withoutBareNumber(this.column, text) instanceof String interval
+				&& !interval.equals(text)) {
+			return SqlLiterals.of(interval);
+		}
 		BigDecimal written = this.column.type().kind().isNumber() ? Decimals.parse(text) : null;
 		// the driver would not read a number with an exponent
 		boolean isReal = written != null && this.column.type().form() == StoredForm.REAL;

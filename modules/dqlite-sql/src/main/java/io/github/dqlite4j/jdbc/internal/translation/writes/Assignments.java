@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.schema.FormlessType;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -111,6 +112,10 @@ public final class Assignments {
 			ArrayValues.refuse(value, "A view or an unknown column that is given");
 			return DecimalSql.loose(this.context, value);
 		}
+		if (value.is(Kind.TEXT) && value.known() != null && FormlessType.of(column) instanceof FormlessType type
+				&& type.isMapped()) {
+			value = value.derived(this.context.derive(value, conversion(column)));
+		}
 		this.context.timeRules().note(value, column);
 		TimeRules.requireSameRule(value, column);
 		if (value.known() != null && PaddedTexts.isPadded(column)) {
@@ -188,6 +193,9 @@ public final class Assignments {
 
 		if (column.type().kind() == Kind.BOOLEAN) {
 			return (value) -> withoutCode(column, value, stored.apply(value));
+		}
+		if (FormlessType.of(column) instanceof FormlessType type && type.isMapped()) {
+			return (value) -> stored.apply(FormlessType.withoutBareNumber(column, value));
 		}
 		if (column.lacksForm(StoredForm.INET) || column.lacksForm(StoredForm.CIDR)) {
 			return (value) -> {
