@@ -244,6 +244,7 @@ class IndexUseTests {
 			total + 1                   | in (13.5, 1)
 			made + interval '1 day'     | < '2024-03-02 09:30'
 			made::time                  | = '10:00'
+			made::time                  | is null
 			name ~ '^\\w+$'            | = true
 			md5(name)                   | = md5(?[text ab])
 			coalesce(total, 0)          | between 9 and 10

@@ -22,7 +22,8 @@ enum IndexGap {
 	RELEASED_DECIMAL,
 
 	/**
-	 * The engine passes the collation of a long decimal on to the CASE that compares it.
+	 * The engine passes the collation of a long or calculated decimal on to the test or
+	 * CASE that compares it.
 	 */
 	COLLATION_INSIDE,
 
@@ -86,7 +87,9 @@ enum IndexGap {
 			return PLANNER;
 		}
 		if (!each.isColumn() && !each.released()) {
-			return (has(key, "case |nullif") && texts.stream().anyMatch(key::contains)) ? COLLATION_INSIDE : null;
+			boolean compares = each.key().type() == Type.BOOLEAN || has(key, "case |nullif");
+			return (compares && each.key().all().anyMatch((part) -> part.type() == Type.DECIMAL)) ? COLLATION_INSIDE
+					: null;
 		}
 		if (!each.isColumn()) {
 			return (each.key().type() == Type.TEXT && (each.condition() == null || has(query, "[<>]|between")))

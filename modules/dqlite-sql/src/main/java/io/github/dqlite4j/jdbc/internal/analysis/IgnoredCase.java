@@ -4,6 +4,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
 import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
@@ -67,6 +69,18 @@ public final class IgnoredCase {
 						"Remove it, or write lower(column) in place of the column"));
 			}
 		}
+	}
+
+	/**
+	 * Return the collation of a column of a UNION. An older {@code citext} has that of
+	 * the first part, as any other collation does.
+	 * @param parts the column in each part
+	 */
+	public static @Nullable String ofUnion(List<Facts> parts) {
+		if (parts.stream().noneMatch((part) -> isCitext(part) && CitextColumn.COLLATION.equals(part.collation()))) {
+			return parts.getFirst().collation();
+		}
+		return parts.stream().anyMatch(IgnoredCase::isOtherText) ? null : CitextColumn.COLLATION;
 	}
 
 	/**

@@ -413,7 +413,7 @@ final class QueryAnalyzer {
 				}
 				facts = (formless != null) ? formless
 						: NodeTypes.common(column)
-							.collated(facts.collation())
+							.collated(IgnoredCase.ofUnion(column))
 							.with(DoubleText.ofAny(column))
 							.orAs(OtherKinds.ofAll(column));
 				if (column.stream().anyMatch((each) -> each.has(Facts.Trait.SERIES))) {

@@ -130,7 +130,9 @@ final class ExpressionRewriter {
 			return "extract(" + Quoting.literal(extract.field()) + ", " + this.text.of(extract.source()) + ")";
 		}
 		if (expression instanceof DialectExpression.Position position) {
-			return "strpos(" + this.text.of(position.text()) + ", " + this.text.of(position.part()) + ")";
+			// the inner parentheses tell it from strpos, which ignores the case of a
+			// citext
+			return "strpos((" + this.text.of(position.text()) + "), " + this.text.of(position.part()) + ")";
 		}
 		if (expression instanceof DialectExpression.Trim trim) {
 			return trim.label() + "(" + this.text.of(trim.text()) + argument(trim.characters(), "") + ")";

@@ -27,6 +27,7 @@ import io.github.dqlite4j.jdbc.internal.translation.indexes.PrefixRanges;
 import io.github.dqlite4j.jdbc.internal.translation.json.JsonOperators;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.EnumOrder;
+import io.github.dqlite4j.jdbc.internal.translation.model.IndexKey;
 import io.github.dqlite4j.jdbc.internal.translation.model.Origin;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
@@ -110,7 +111,11 @@ public final class Predicates {
 					.map((field) -> "(" + field.sql() + ") " + operator + " NULL")
 					.collect(Collectors.joining(" AND ", "(", ")"));
 			}
-			return text.put(binary.left(), this.expressions.orArray(binary.left()).sql()).text();
+			Value value = this.expressions.orArray(binary.left());
+			// an index has a calculated time in one spelling
+			IndexKey key = value.kind().isTemporal() ? value.indexed() : null;
+			return text.put(binary.left(), (key != null && key.fit() == IndexKey.Fit.SAME) ? key.sql() : value.sql())
+				.text();
 		}
 		boolean orders = !operator.equals("<>") && "<>".indexOf(operator.charAt(0)) >= 0;
 		List<Value> values = operands(text, List.of(binary.left(), binary.right()), orders, false);

@@ -44,6 +44,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.model.SequenceUses;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
+import io.github.dqlite4j.jdbc.internal.translation.text.Citexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
 
@@ -348,7 +349,8 @@ public final class TranslatedQuery {
 			List<Value> unified = CommonType.unify(this.context, column);
 			boolean compared = this.query.comparesRows() || !this.query.order().isEmpty();
 			for (int part = 0; part < unified.size(); part++) {
-				Value typed = unified.get(part).from(column.get(part).origin());
+				Value typed = new Citexts(this.context).inUnion(this.context.analysis().of(this.query).row().at(i),
+						unified.get(part).from(column.get(part).origin()));
 				Value value = this.query.comparesRows() ? JsonOperators.byValue(this.context, typed) : typed;
 				this.parts.get(part).values().set(i, compared ? Comparisons.distinct(this.context, value) : value);
 			}

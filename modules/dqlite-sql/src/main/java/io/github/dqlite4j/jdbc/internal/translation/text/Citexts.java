@@ -100,6 +100,24 @@ public record Citexts(Context context) {
 	}
 
 	/**
+	 * Return one part's value for a column of a UNION. The engine would give that column
+	 * the first collation that it finds.
+	 * @param column the facts of the whole column
+	 */
+	public Value inUnion(Facts column, Value value) {
+		if (!value.is(Kind.TEXT) || !this.context.hasPostgresRules()) {
+			return value;
+		}
+		boolean isCitext = (value.column() != null) ? value.column().declaredType().equalsIgnoreCase("citext")
+				: value.origin().node() instanceof Expression node && IgnoredCase.isCitext(facts(node));
+		if (isCitext && column.collation() == null) {
+			return value.derived("(" + value.sql() + ") COLLATE " + CollationNames.BINARY);
+		}
+		return (value.column() == null && IgnoredCase.isCitext(column))
+				? value.derived("(" + value.sql() + ") COLLATE " + name(column)) : value;
+	}
+
+	/**
 	 * Return the arguments with which a function for texts does what its overload for
 	 * {@code citext} does.
 	 */
@@ -113,6 +131,10 @@ public record Citexts(Context context) {
 				|| !call.arguments().stream().map(this::facts).anyMatch(IgnoredCase::isCitext)
 				|| call.arguments().stream().limit(2).map(this::facts).anyMatch(IgnoredCase::isOtherText)
 				|| !this.context.hasPostgresRules()) {
+			return given;
+		}
+		if (call.name().equals("STRPOS") && call.arguments().getFirst() instanceof Expression.Group) {
+			// it was written as position, which has no overload
 			return given;
 		}
 		List<Value> arguments = new ArrayList<>(given);
