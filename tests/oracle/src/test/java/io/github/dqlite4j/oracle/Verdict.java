@@ -28,7 +28,7 @@ record Verdict(Outcome outcome, String detail) {
 	private static final Pattern UNCHECKED = Pattern
 		.compile("(alter table t add check|create index).*(mood [=>] [^']|[=>] mood)|"
 				+ "alter table t alter column mood|insert into t \\(id, mood\\) select|update t set mood|"
-				+ ".*\\((id|1), mood\\)|.*then doc else \\?\\{String|.*(doc from|[-+] ).*\\?\\{UUID");
+				+ ".*\\((id|1), mood\\)|.*(then doc else|doc from t (union|except|intersect)( all)? select) \\?\\{String|.*(doc from|[-+] ).*\\?\\{UUID");
 
 	private static final Pattern ROUNDING_COLUMN = Pattern.compile("timestamp(?:tz)?\\(([0-5])\\)");
 
