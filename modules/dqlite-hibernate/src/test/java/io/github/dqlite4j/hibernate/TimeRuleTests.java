@@ -152,6 +152,18 @@ class TimeRuleTests {
 	}
 
 	@Test
+	void conversionDropsOnlyTheOffsetOfUtc(TestDatabase database) throws SQLException {
+		database.execute(OLDER + TABLE);
+		database.execute("insert into Visit (id, daily) values (1, '10:00:00.000000000Z'), (2, '10:00+02:00')");
+		TimeConversion conversion = new TimeConversion(ZoneId.systemDefault(), null);
+		assertThatThrownBy(() -> convert(database, conversion, false))
+			.hasMessageContaining("Visit.daily has an offset");
+		database.execute("delete from Visit where id = 2");
+		convert(database, conversion, false);
+		assertThat(database.query("select daily from Visit")).containsExactly("10:00:00");
+	}
+
+	@Test
 	void conversionStopsAtATimeThatWouldChange(TestDatabase database) {
 		database.execute(OLDER + TABLE);
 		database.execute("insert into Visit (id, plain) values (1, '1850-06-01 12:00')");

@@ -99,7 +99,7 @@ class RoundTripTests {
 				new Kind<>(OffsetDateTime.class, "TIMESTAMP",
 						(random) -> Instant.ofEpochSecond(random.nextInt(), 5000).atOffset(ZoneOffset.UTC),
 						OffsetDateTime.of(2026, 11, 21, 1, 2, 3, 4000, ZoneOffset.UTC)),
-				new Kind<>(OffsetTime.class, "TIME",
+				new Kind<>(OffsetTime.class, "TIME WITH TIME ZONE",
 						(random) -> LocalTime.ofSecondOfDay(random.nextInt(86_400)).atOffset(ZoneOffset.ofHours(5)),
 						OffsetTime.of(23, 59, 59, 999_999_999, ZoneOffset.ofHoursMinutes(-11, -30))),
 				new Kind<>(java.sql.Timestamp.class, "TIMESTAMP",

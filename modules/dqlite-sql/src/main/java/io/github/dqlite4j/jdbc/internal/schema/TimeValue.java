@@ -130,7 +130,7 @@ public record TimeValue(Object value) {
 		Object time = (type != Kind.TIMESTAMP || isLocal) ? stored(type, -1, name)
 				: (kind() == Kind.INSTANT && ((TypedText) this.value).instant() != null)
 						? new TimeValue(local()).wall(name) : wall(name);
-		Object rounded = inMicroseconds(time);
+		Object rounded = inMicroseconds((type == Kind.TIME) ? withoutOffset(time) : time);
 		if (digits < 0) {
 			return rounded;
 		}
@@ -140,6 +140,15 @@ public record TimeValue(Object value) {
 			rounded = TemporalText.of(TemporalText.parse(text).dateTime().minusNanos(1));
 		}
 		return Objects.requireNonNull(Conversions.convert(rounded, type.name().toLowerCase(Locale.ROOT), digits, name));
+	}
+
+	/**
+	 * Return a time of day without its offset, and any other value as it is.
+	 */
+	private static Object withoutOffset(Object time) {
+		TemporalText.Parts parts = (time instanceof String text && text.length() == TIME_LENGTH
+				&& STORED.matcher(text).matches()) ? null : parse(time);
+		return (parts != null && parts.date() == null && parts.time() != null) ? TemporalText.of(parts.time()) : time;
 	}
 
 	/**

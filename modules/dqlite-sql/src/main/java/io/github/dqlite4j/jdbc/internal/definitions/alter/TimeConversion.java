@@ -69,7 +69,7 @@ public record TimeConversion(ZoneId jvm, @Nullable ZoneId hibernate) {
 	public String value(Table.Column column, Use use) {
 		String name = Quoting.name(column.name());
 		String value = switch (column.type().kind()) {
-			case TIME -> timeOfDay(name, use.attribute());
+			case TIME -> timeOfDay(column, use.attribute());
 			case TIMESTAMP -> timestamp(name, use);
 			default -> name;
 		};
@@ -140,9 +140,18 @@ public record TimeConversion(ZoneId jvm, @Nullable ZoneId hibernate) {
 		return isShifted() ? inZone(inZone(local, this.jvm), zoneOfHibernate()) : local;
 	}
 
-	private String timeOfDay(String name, Attribute attribute) {
-		return (attribute == Attribute.LOCAL && shiftOfDay() != 0) ? name + " + interval '" + shiftOfDay() + " seconds'"
-				: name;
+	/**
+	 * Hibernate has stored an {@code OffsetTime} with a Z, and reads it in UTC without
+	 * one too. Any other offset would be lost.
+	 */
+	private String timeOfDay(Table.Column column, Attribute attribute) {
+		String name = Quoting.name(column.name());
+		String local = (attribute == Attribute.LOCAL && shiftOfDay() != 0)
+				? name + " + interval '" + shiftOfDay() + " seconds'" : name;
+		String refusal = failure("A time in " + column.fullName()
+				+ " has an offset, which its type drops. Change the type to TIME WITH TIME ZONE, or remove the offset");
+		return "CASE WHEN %1$s GLOB '*[+-]*' THEN %2$s WHEN %1$s GLOB '*Z' THEN CAST(rtrim(%1$s, 'Z') AS time) ELSE %3$s END"
+			.formatted(stored(name), refusal, local);
 	}
 
 	/**
@@ -202,10 +211,12 @@ public record TimeConversion(ZoneId jvm, @Nullable ZoneId hibernate) {
 	}
 
 	private static String refusal(Table.Column column, String day) {
-		return "dqlite_fail('" + SqlState.DATETIME_FIELD_OVERFLOW + "', " + Quoting
-			.literal("A time before " + day + " in " + column.fullName() + " would change for its "
-					+ "attribute. Set it to NULL or a later time, and let the application write it again afterwards")
-				+ ")";
+		return failure("A time before " + day + " in " + column.fullName() + " would change for its attribute. "
+				+ "Set it to NULL or a later time, and let the application write it again afterwards");
+	}
+
+	private static String failure(String message) {
+		return "dqlite_fail('" + SqlState.DATETIME_FIELD_OVERFLOW + "', " + Quoting.literal(message) + ")";
 	}
 
 	/**

@@ -231,9 +231,9 @@ public final class Casts {
 		TimeRule rule = context.timeRules().of(null);
 		boolean hasOlder = rule == TimeRule.OLDER || rule == TimeRule.MIXED || context.isDefinition();
 		if (value.known() != null) {
-			String sql = (!hasOlder && type.kind() == Kind.TIMESTAMP && rule == TimeRule.NONE)
-					? context.derive(value, (given) -> timestampWithoutTable(given, type))
-					: Coercions.known(context, value, type, CAST);
+			String sql = (!hasOlder && (type.kind() == Kind.TIMESTAMP || type.kind() == Kind.TIME)
+					&& rule == TimeRule.NONE) ? context.derive(value, (given) -> timeWithoutTable(given, type))
+							: Coercions.known(context, value, type, CAST);
 			return Value.of("(" + sql + ")", type.kind());
 		}
 		String sql = Coercions.time(context, (type.kind() == Kind.INSTANT) ? TimeSql.ofText(context, value) : value,
@@ -248,7 +248,7 @@ public final class Casts {
 	 * Cast a literal or parameter as PostgreSQL does, in a statement without columns of
 	 * times. An {@code Instant}, which its driver does not take, stays one.
 	 */
-	private static @Nullable Object timestampWithoutTable(Object given, SqlType type) throws SQLException {
+	private static @Nullable Object timeWithoutTable(Object given, SqlType type) throws SQLException {
 		boolean stays = given instanceof TypedText time && time.instant() == null;
 		return new StoredValues(stays ? type : type.withForm(StoredForm.TIME), CAST, true).apply(given);
 	}

@@ -219,6 +219,11 @@ public final class Coercions {
 				.convert(DecimalSql.number(context, value), TimeForm.LOCAL.conversion(), digits,
 						context.hasPostgresRules() ? name : null);
 		}
+		if (hasForm && type.kind() == Kind.TIME && !value.kind().isTemporal()) {
+			// a time of day keeps its offset, but that of a timestamp loses it
+			String time = converted(context, DecimalSql.number(context, value), type, digits, name);
+			return context.backend().convert("('2000-01-01 ' || " + time + ")", "time", digits, null);
+		}
 		if (hasForm && !casts && value.is(Kind.INSTANT) && value.is(Form.SPELLED)) {
 			value = Value.of(value.sql(), Kind.INSTANT);
 		}

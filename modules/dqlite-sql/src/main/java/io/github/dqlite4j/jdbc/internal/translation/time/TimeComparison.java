@@ -172,8 +172,10 @@ public record TimeComparison(Context context, @Nullable Value subject, TimeForm 
 				&& (date || !utc && isLocal(typed, hasForm))) {
 			return hasForm ? besideLocalTimes(time.local(), typed) : time.local();
 		}
-		Object text = (this.form == TimeForm.TIME) ? time.stored(Kind.TIME, -1, name)
-				: utc ? time.utc(name) : time.wall(name);
+		if (this.form == TimeForm.TIME) {
+			return hasForm ? time.formed(Kind.TIME, -1, name) : time.stored(Kind.TIME, -1, name);
+		}
+		Object text = utc ? time.utc(name) : time.wall(name);
 		return hasForm ? TimeValue.inMicroseconds(text) : text;
 	}
 
