@@ -11,11 +11,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 
-import io.github.dqlite4j.testing.SharedNode;
-import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import io.github.dqlite4j.testing.SharedNode;
+import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -71,19 +73,19 @@ class LateralTests {
 		}
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "md5(doc::text) from d", "sha256(convert_to(cast(doc as text), 'UTF8')) from d",
-			"md5(concat(id, doc)) from d", "md5(row_to_json(d)::text) from d", "md5(to_jsonb(t)::text) from t",
-			"md5(x.s) from d, lateral (select doc::text s) x" })
-	void digestOfJsonInAnotherSpellingIsRefused(String query) throws SQLException {
+	@Test
+	void digestOfJsonIsThatOfPostgreSqlsTextOrRefused() throws SQLException {
 		try (Connection connection = connect()) {
-			Sql.execute(connection, "create table d (id int, doc jsonb)", "insert into d values (1, '{\"k\": \"a\"}')");
-			assertThat(AnswerTests.run(connection,
-					"select md5(doc ->> 'k') = md5('a'), "
-							+ "md5(row_to_json(t)::text) = md5('{\"id\":1}') from d join t using (id)"))
-				.isEqualTo("true,true");
-			assertThatThrownBy(() -> AnswerTests.run(connection, "select " + query))
-				.hasMessageContaining("of the text of JSON");
+			Sql.execute(connection, "create table d (id int, doc jsonb)", "insert into d values (1, '{\"k\":\"a\"}')");
+			assertThat(AnswerTests.run(connection, """
+					select md5(doc ->> 'k') = md5('a'), md5(row_to_json(t)::text) = md5('{"id":1}')
+					from d join t using (id)""")).isEqualTo("true,true");
+			assertThat(AnswerTests.run(connection, """
+					select md5(to_jsonb(t)::text) = md5('{"id": 1}'), md5(concat(id, doc)) = md5('1{"k": "a"}'),
+					md5(x.s) = md5('{"k": "a"}') from d join t using (id), lateral (select doc::text s) x"""))
+				.isEqualTo("true,true,true");
+			assertThatThrownBy(() -> AnswerTests.run(connection, "select md5(row_to_json(d)::text) from d"))
+				.hasMessageContaining("spells differently");
 		}
 	}
 
