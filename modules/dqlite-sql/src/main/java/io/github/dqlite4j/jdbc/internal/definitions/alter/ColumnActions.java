@@ -42,6 +42,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
@@ -244,7 +245,7 @@ final class ColumnActions {
 			value = null;
 		}
 		ColumnDraft translated = alteration.translateColumn(column,
-				typeWithMark(column, change) + ((value != null) ? " DEFAULT " + value : ""));
+				typeWithMark(column, change.type()) + ((value != null) ? " DEFAULT " + value : ""));
 		if (translated.has(Kind.DEFAULT)) {
 			column.set(Kind.DEFAULT, translated.clause(Kind.DEFAULT));
 		}
@@ -256,9 +257,9 @@ final class ColumnActions {
 	 * Return the new type of a column. One that has times keeps their rule unless a
 	 * comment says otherwise, because only a {@link TimeConversion} can change that.
 	 */
-	private static String typeWithMark(ColumnDraft column, TableAction.SetType change) {
-		String comment = StoredForm.commentBefore(change.type());
-		String type = change.type().text();
+	private static String typeWithMark(ColumnDraft column, Place written) {
+		String comment = StoredForm.commentBefore(written);
+		String type = written.text();
 		boolean keepsRule = StoredForm.ofType(column.type()) == StoredForm.TIME
 				&& StoredForm.ofType(type) == StoredForm.TIME;
 		return (comment != null) ? comment + type : keepsRule ? column.form().repeated(type) : type;
@@ -383,7 +384,8 @@ final class ColumnActions {
 		dropTimeTriggers(alteration, name, false);
 		TableDraft draft = alteration.draft();
 		TableDefinition.Column definition = change.definition();
-		String rest = definition.place().part(definition.type().place().start(), definition.place().end()).text();
+		Place type = definition.type().place();
+		String rest = typeWithMark(column, type) + definition.place().part(type.end(), definition.place().end()).text();
 		boolean addsKey = definition.has(Kind.PRIMARY_KEY);
 		boolean isKey = ObjectName.areSame(draft.primaryColumns(), List.of(name));
 		if (addsKey && !isKey) {
