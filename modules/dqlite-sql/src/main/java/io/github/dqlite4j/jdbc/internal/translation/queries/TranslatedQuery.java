@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
+import io.github.dqlite4j.jdbc.internal.schema.FormlessType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -47,6 +48,7 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.text.Citexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.PaddedTexts;
 import io.github.dqlite4j.jdbc.internal.translation.text.TextOrder;
+import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 
 /**
  * A translated query whose result columns are not written yet, because their form depends
@@ -173,7 +175,10 @@ public final class TranslatedQuery {
 			Value item = item(term, scope);
 			Value value = (item != null) ? item : expressions.orArray(term);
 			boolean named = item != null && !(term instanceof Expression.Name name && scope.tables().hides(name));
-			this.text.put(term, key(term, value, named, Comparisons.group(this.context, value)));
+			// outside Hibernate, the analysis accepts it only beside its primary key
+			boolean determined = FormlessType.of(value.column()) != null && !GeneratedSql.isRunning();
+			this.text.put(term,
+					key(term, value, named, determined ? value.sql() : Comparisons.group(this.context, value)));
 		}
 		expressions.putFilter(this.text, select.having());
 		for (Expression.Window window : select.windows()) {
