@@ -99,7 +99,10 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 				this.doubleText, kinds);
 	}
 
-	Facts collated(@Nullable String name) {
+	/**
+	 * Return these facts with another collation, or with none.
+	 */
+	public Facts collated(@Nullable String name) {
 		return new Facts(this.operand, this.column, name, this.traits, this.orders, this.doubleText, this.otherKinds);
 	}
 

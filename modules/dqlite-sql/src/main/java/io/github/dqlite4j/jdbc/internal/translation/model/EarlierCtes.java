@@ -1,10 +1,13 @@
 package io.github.dqlite4j.jdbc.internal.translation.model;
 
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,8 @@ public final class EarlierCtes {
 	private final boolean last;
 
 	private Relation own = Relation.UNKNOWN;
+
+	private final Set<Integer> citexts = new HashSet<>();
 
 	/**
 	 * Create the view of one part. All names must be found in any case.
@@ -63,8 +68,22 @@ public final class EarlierCtes {
 		return this.changed.contains(table);
 	}
 
-	public void returns(Relation columns) {
+	/**
+	 * Note the results of the part.
+	 * @param query the part, or {@code null} if it is a write
+	 */
+	public void returns(Context context, Relation columns, @Nullable Query query) throws SQLException {
 		this.own = columns;
+		this.citexts.clear();
+		for (int i = 0; i < columns.columns().size(); i++) {
+			boolean isCitext = (query != null)
+					? CitextColumn.COLLATION.equals(context.analysis().of(query).row().at(i).collation())
+					: columns.at(i).column() instanceof Table.Column column
+							&& context.storedType(column).collation().contains(CitextColumn.COLLATION);
+			if (isCitext) {
+				this.citexts.add(i);
+			}
+		}
 	}
 
 	/**
@@ -73,7 +92,7 @@ public final class EarlierCtes {
 	 * @param withRowid whether the driver has added the rowid as the last column
 	 */
 	public MaterializedCte newRows(List<String> names, boolean withRowid) throws SQLException {
-		return new MaterializedCte(this.own, names, withRowid);
+		return new MaterializedCte(this.own, Set.copyOf(this.citexts), names, withRowid);
 	}
 
 }

@@ -4,11 +4,15 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.IntFunction;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
+import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -41,12 +45,15 @@ public final class MaterializedCte {
 
 	private final Relation relation;
 
+	private final Set<Integer> citexts;
+
 	/**
 	 * Create a table without rows.
+	 * @param citexts the positions of the columns that ignore the case
 	 * @param names those that WITH gives the first columns
 	 * @param withRowid whether the last column is the rowid, which the driver has added
 	 */
-	MaterializedCte(Relation results, List<String> names, boolean withRowid) throws SQLException {
+	MaterializedCte(Relation results, Set<Integer> citexts, List<String> names, boolean withRowid) throws SQLException {
 		if (!results.complete()) {
 			throw Unsupported.of("A * of unknown columns in a WITH that writes", "List the columns");
 		}
@@ -63,6 +70,7 @@ public final class MaterializedCte {
 			columns.add(new Relation.Output(repeated ? name + ":" + i : name, column.value().picked(""), 1, name));
 		}
 		this.relation = new Relation(columns, true);
+		this.citexts = citexts;
 		this.withRowid = withRowid;
 	}
 
@@ -120,12 +128,25 @@ public final class MaterializedCte {
 	}
 
 	/**
+	 * Return the names and types, for the analysis of a later statement.
+	 */
+	public RowType rowType() {
+		List<RowType.Field> fields = new ArrayList<>();
+		for (Relation.Output column : this.relation.columns()) {
+			String collation = this.citexts.contains(fields.size()) ? CitextColumn.COLLATION : null;
+			fields.add(new RowType.Field(column.name(), Facts.of(column.value().type()).collated(collation)));
+		}
+		return new RowType(List.copyOf(fields), true, null);
+	}
+
+	/**
 	 * Return a query of the rows. The engine makes an index only for a materialized one.
 	 */
 	public String query(Slots slots) {
 		StringJoiner columns = new StringJoiner(", ");
 		for (int i = 0; i < this.relation.columns().size(); i++) {
-			columns.add(COLUMN.replace("#", Integer.toString(i)) + " AS "
+			String collation = this.citexts.contains(i) ? " COLLATE " + CitextColumn.COLLATION : "";
+			columns.add(COLUMN.replace("#", Integer.toString(i)) + collation + " AS "
 					+ Quoting.identifier(this.relation.columns().get(i).name()));
 		}
 		return "WITH dqlite_kept AS MATERIALIZED (SELECT " + columns + from(slots, "[" + this.json + "]")

@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.jdbc.internal.analysis.Facts;
-import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +29,6 @@ public record Relation(List<Output> columns, boolean complete) {
 			}
 		}
 		return null;
-	}
-
-	/**
-	 * Return the names and types, for the analysis of a later statement.
-	 */
-	public RowType rowType() {
-		return new RowType(this.columns.stream()
-			.map((column) -> new RowType.Field(column.name, Facts.of(column.value.type())))
-			.toList(), this.complete, null);
 	}
 
 	/**

@@ -70,7 +70,7 @@ public final class StatementEnvironment implements Environment {
 		EarlierCtes earlier = this.catalog.earlierParts();
 		MaterializedCte rows = (earlier != null) ? earlier.results(source, inView) : null;
 		if (rows != null) {
-			return rows.relation().rowType();
+			return rows.rowType();
 		}
 		Table history = HistoryViews.history(this.context, source);
 		if (history != null) {

@@ -136,8 +136,7 @@ public final class StatementTranslator {
 			sequences.surround(rows.written(query.place().start(), select.items().get(0).place().start()),
 					rows.written(select.items().get(select.items().size() - 1).place().end(), query.place().end()));
 		}
-		return types(rows.firstValues(), rows.relation(),
-				query.parts().size() == 1 && query.parts().getFirst() instanceof Query.Select);
+		return types(rows.firstValues(), rows.relation(), query);
 	}
 
 	private String deliver(int index, Value value) throws SQLException {
@@ -164,10 +163,12 @@ public final class StatementTranslator {
 		return value.is(Form.NOW) ? ClockSql.now(this.context) : value.sql();
 	}
 
-	private List<ResultColumn> types(List<Value> values, Relation relation, boolean onePart) throws SQLException {
+	private List<ResultColumn> types(List<Value> values, Relation relation, @Nullable Query query) throws SQLException {
+		boolean onePart = query == null
+				|| query.parts().size() == 1 && query.parts().getFirst() instanceof Query.Select;
 		EarlierCtes parts = this.context.earlierParts();
 		if (parts != null) {
-			parts.returns(relation);
+			parts.returns(this.context, relation, query);
 		}
 		List<ResultColumn> types = new ArrayList<>();
 		for (Value value : relation.complete() ? values : List.<Value>of()) {
@@ -289,7 +290,7 @@ public final class StatementTranslator {
 		SelectList results = new SelectList(new Expressions(this.context, scope), scope, items, true);
 		changes.inReturning(items, mark);
 		results.write(this.text, this::deliver);
-		return types(results.values(), results.relation(), true);
+		return types(results.values(), results.relation(), null);
 	}
 
 }
