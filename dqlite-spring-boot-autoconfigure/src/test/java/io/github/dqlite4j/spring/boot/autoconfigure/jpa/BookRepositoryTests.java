@@ -114,8 +114,8 @@ class BookRepositoryTests {
 		BookRepository.TitleAndAuthor alpha = this.books.findByPages(100).get(0);
 		assertThat(alpha.getTitle() + " by " + alpha.getAuthor().getName()).isEqualTo("Alpha by Ada");
 		assertThat(this.books.findByAuthorNameOrderByTitle("Ada", BookRepository.TitleOnly.class)).containsExactly(
-				new BookRepository.TitleOnly("Alpha"), new BookRepository.TitleOnly("Gamma"),
-				new BookRepository.TitleOnly("beta_1"));
+				new BookRepository.TitleOnly("Alpha"), new BookRepository.TitleOnly("beta_1"),
+				new BookRepository.TitleOnly("Gamma"));
 		assertThat(this.books.totals()).singleElement().satisfies((total) -> {
 			assertThat(total.author()).isEqualTo("Ada");
 			assertThat(total.pages()).isEqualTo(700);

@@ -63,7 +63,7 @@ public record TextOrder(Context context) {
 
 	/**
 	 * Return whether only alphabetical columns and constants are compared. They name no
-	 * collation, because the engine uses no index for an OR that has one.
+	 * collation, because the development node uses no index for an OR that has one.
 	 */
 	private boolean hasItAlready(List<Expression> terms, List<Value> values, List<String> forms) {
 		boolean found = false;
