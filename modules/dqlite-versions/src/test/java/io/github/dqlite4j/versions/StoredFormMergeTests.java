@@ -61,7 +61,7 @@ class StoredFormMergeTests {
 				"INSERT INTO t VALUES (1, 'a ', 16777217, '0::01'), (2, 'b ', 16777217, '0::02')",
 				"CALL dolt_commit('-Am', 'old')", "DELETE FROM t WHERE id = 2", "CALL dolt_commit('-Am', 'delete')",
 				"CALL dolt_checkout('-b', 'form')",
-				"ALTER TABLE t ALTER code TYPE char(3), ALTER x TYPE real, ALTER ip TYPE inet",
+				"ALTER TABLE t ALTER code TYPE char(3), ALTER x TYPE real USING x::real, ALTER ip TYPE inet",
 				"CALL dolt_commit('-Am', 'convert')");
 		return main;
 	}

@@ -180,7 +180,23 @@ public enum StoredForm {
 	 * give nor take the mark.
 	 */
 	public String repeated(String declared) {
-		return (this == NONE && ofType(declared) != NONE) ? NO_MARK + " " + declared : marked(declared);
+		return (this == NONE && ofType(declared) != NONE) ? unformed(declared) : marked(declared);
+	}
+
+	/**
+	 * Return a type for DDL that must not give it the mark.
+	 */
+	public static String unformed(String type) {
+		return NO_MARK + " " + type;
+	}
+
+	/**
+	 * Return the engine's condition that a value of an older {@code real} would read as
+	 * another number in its form. 4.2 still reads as 4.2, and so does the float for it.
+	 */
+	public static String losesDigits(String sql) {
+		return "typeof(%1$s) = 'real' AND %1$s <> %2$s AND %1$s <> dqlite_convert(dqlite_real_text(%1$s), 'double', -1, NULL)"
+			.formatted(sql, REAL.call(sql, null));
 	}
 
 }

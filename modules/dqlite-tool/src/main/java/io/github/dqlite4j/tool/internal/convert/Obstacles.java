@@ -93,16 +93,16 @@ final class Obstacles {
 					+ Quoting.name(column.name()) + " TYPE ";
 			Finding finding = new Finding("digits", table().name(), column.name(),
 					(count) -> Finding.counted(count, "row") + " would lose digits")
-				.withAdvice("Keep them with " + alter + "double precision, or round them with " + alter + "real");
-			String query = "SELECT " + this.rows.keyColumns() + "+" + ConvertedRows.old(column.name())
-					+ this.rows.from();
-			this.database.forEach(query, (row) -> {
-				if (row.getObject(this.rows.behindKey()) instanceof Double old && old.floatValue() != old
-						&& Double.parseDouble(Float.toString(old.floatValue())) != old
-						&& finding.occurs(this.examples)) {
-					finding.add(this.rows.key(row), old, old + " would read as " + old.floatValue());
-				}
-			});
+				.withAdvice("Keep them with " + alter + "double precision, or round them with " + alter + "real USING "
+						+ Quoting.name(column.name()) + "::real");
+			String old = ConvertedRows.old(column.name());
+			this.database.forEach("SELECT " + this.rows.keyColumns() + "+" + old + this.rows.from() + " WHERE "
+					+ StoredForm.losesDigits(old), (row) -> {
+						double value = row.getDouble(this.rows.behindKey());
+						if (finding.occurs(this.examples)) {
+							finding.add(this.rows.key(row), value, value + " would read as " + (float) value);
+						}
+					});
 			addIfFound(finding);
 		}
 	}

@@ -8,11 +8,14 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
+import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.schema.JsonColumns;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.tool.internal.findings.Finding;
@@ -88,6 +91,16 @@ final class OldColumns {
 		return conversions;
 	}
 
+	/**
+	 * Return the COLLATE that a column would lose with a new type, after a blank.
+	 */
+	private static String ownOrder(Table table, Table.Column column) throws SQLException {
+		String name = table.collation(column);
+		return (name != null && CollationNames.hasExactEquality(name))
+				? " " + new TableDraft(table.name(), table.sql()).column(column.name()).text(Constraint.Kind.COLLATE)
+				: "";
+	}
+
 	private @Nullable ColumnConversion ofType(Table table, Table.Column column) throws SQLException {
 		String value = (column.generated() || this.database == null) ? null : Quoting.name(column.name());
 		if (column.type().kind().isTemporal()) {
@@ -108,7 +121,7 @@ final class OldColumns {
 				case REAL -> "is rounded to a float";
 				case CHAR -> "loses the blanks at its end";
 				default -> PRINTED;
-			}, column.declaredType(), value);
+			}, form.marked(column.declaredType()) + ((form == StoredForm.CHAR) ? ownOrder(table, column) : ""), value);
 		}
 		return null;
 	}

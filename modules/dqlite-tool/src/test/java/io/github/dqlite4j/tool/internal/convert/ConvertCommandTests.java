@@ -364,6 +364,18 @@ class ConvertCommandTests {
 	}
 
 	@Test
+	void columnsKeepTheirOwnOrder() throws Exception {
+		writeVerbatim(
+				"""
+						create table part (name text, code char(3) collate binary, loud text collate binary as (upper(name)) stored);
+						insert into part values ('a', 'a '), ('B', 'B '), ('é', 'é ')""");
+		apply();
+		assertThat(Sql.rows(node.url(), "select name from part order by code")).containsExactly("B", "a", "é");
+		Sql.execute(node.url(), "insert into part values ('z', 'z')");
+		assertThat(Sql.rows(node.url(), "select loud from part order by loud")).containsExactly("A", "B", "Z", "É");
+	}
+
+	@Test
 	void citextWithoutACollationIsOld() throws Exception {
 		writeVerbatim("create table account (mail citext unique); insert into account values ('a@x')");
 		apply();

@@ -30,12 +30,12 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.schema.CitextColumn;
 import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.schema.DeclaredId;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
-import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -238,6 +238,10 @@ final class ColumnActions {
 	 */
 	static void setType(TableAlteration alteration, String name, TableAction.SetType change) throws SQLException {
 		ColumnDraft column = alteration.columnToConvert(name);
+		if (column.isGenerated() && OldDefinitions.asksAnew(change.type())) {
+			alteration.translateAnew(column);
+			return;
+		}
 		JsonKeyCollations.remove(alteration, column);
 		String value = defaultFor(change.type().text(), column, alteration.session());
 		if (EnumColumn.name(column.type()) != null && isEnum(alteration, change.type().text())) {
@@ -245,24 +249,16 @@ final class ColumnActions {
 			value = null;
 		}
 		ColumnDraft translated = alteration.translateColumn(column,
-				typeWithMark(column, change.type()) + ((value != null) ? " DEFAULT " + value : ""));
+				new ColumnForms(alteration, column).ofNewType(change.type())
+						+ ((value != null) ? " DEFAULT " + value : ""));
 		if (translated.has(Kind.DEFAULT)) {
 			column.set(Kind.DEFAULT, translated.clause(Kind.DEFAULT));
 		}
 		keepCollation(column, translated, change.collated());
+		if (change.using() == null) {
+			new ColumnForms(alteration, column).requireNoLostDigits(translated);
+		}
 		takeType(alteration, column, translated, calculation(change, column, translated));
-	}
-
-	/**
-	 * Return the new type of a column. One that has times keeps their rule unless a
-	 * comment says otherwise, because only a {@link TimeConversion} can change that.
-	 */
-	private static String typeWithMark(ColumnDraft column, Place written) {
-		String comment = StoredForm.commentBefore(written);
-		String type = written.text();
-		boolean keepsRule = StoredForm.ofType(column.type()) == StoredForm.TIME
-				&& StoredForm.ofType(type) == StoredForm.TIME;
-		return (comment != null) ? comment + type : keepsRule ? column.form().repeated(type) : type;
 	}
 
 	/**
@@ -385,7 +381,8 @@ final class ColumnActions {
 		TableDraft draft = alteration.draft();
 		TableDefinition.Column definition = change.definition();
 		Place type = definition.type().place();
-		String rest = typeWithMark(column, type) + definition.place().part(type.end(), definition.place().end()).text();
+		String rest = new ColumnForms(alteration, column).ofNewDefinition(type)
+				+ definition.place().part(type.end(), definition.place().end()).text();
 		boolean addsKey = definition.has(Kind.PRIMARY_KEY);
 		boolean isKey = ObjectName.areSame(draft.primaryColumns(), List.of(name));
 		if (addsKey && !isKey) {
@@ -403,6 +400,10 @@ final class ColumnActions {
 		else {
 			Identities.drop(alteration, column);
 			keepCollation(column, translated, definition.has(Kind.COLLATE));
+			if (CitextColumn.isType(column.type()) && CitextColumn.isType(translated.type())
+					&& !definition.has(Kind.COLLATE)) {
+				translated.set(Kind.COLLATE, column.clause(Kind.COLLATE));
+			}
 			takeType(alteration, column, translated, null);
 			column.set(Kind.DEFAULT, translated.clause(Kind.DEFAULT));
 			column.set(Kind.GENERATED, translated.clause(Kind.GENERATED));

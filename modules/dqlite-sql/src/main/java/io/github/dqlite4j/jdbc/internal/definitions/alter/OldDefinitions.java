@@ -19,10 +19,12 @@ import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.StoredRounding;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -35,6 +37,12 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 public final class OldDefinitions {
 
 	private static final Pattern WITHOUT_ZONE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d [\\d:]{8}\\.\\d{9}");
+
+	/**
+	 * Stands before the type in the action that translates a generated column anew, and
+	 * changes nothing else. Without it, the same type leaves the column as it is.
+	 */
+	private static final String ANEW = "/* translate anew */";
 
 	private OldDefinitions() {
 	}
@@ -72,7 +80,14 @@ public final class OldDefinitions {
 		String ofEnum = EnumColumn.name(column.type());
 		String type = (ofEnum != null) ? Quoting.name(ofEnum) : TypeConversion.plainType(column);
 		return new Definition("generated column " + column.name(), clause.expression(), written(table, clause),
-				"ALTER COLUMN " + Quoting.name(column.name()) + " TYPE " + type, null);
+				"ALTER COLUMN " + Quoting.name(column.name()) + " TYPE " + ANEW + " " + type, null);
+	}
+
+	/**
+	 * Return whether a new type is that of the action for a generated column.
+	 */
+	static boolean asksAnew(Place type) {
+		return StoredForm.unmarked(type.sql().substring(0, type.start())).strip().endsWith(ANEW);
 	}
 
 	/**
@@ -175,8 +190,8 @@ public final class OldDefinitions {
 	 * @param name what a message calls it
 	 * @param stored its expression as it is stored
 	 * @param written that expression without what an earlier release has added
-	 * @param action the part of an ALTER TABLE that translates it anew. Any change of the
-	 * type of a generated column does the same
+	 * @param action the part of an ALTER TABLE that translates it anew. So does another
+	 * type for a generated column
 	 * @param refused the condition, in PostgreSQL's SQL, for the rows that a CHECK would
 	 * then refuse
 	 */

@@ -47,19 +47,24 @@ final class Retranslation {
 
 	private final List<TypeChange> changes = new ArrayList<>();
 
+	private final List<ColumnDraft> anew;
+
 	/**
 	 * Compare the draft with the stored table.
 	 * @param columns those whose types were given anew
+	 * @param anew the generated columns whose expressions a conversion asks for
 	 */
-	Retranslation(TableAlteration alteration, List<ColumnDraft> columns) throws SQLException {
+	Retranslation(TableAlteration alteration, List<ColumnDraft> columns, List<ColumnDraft> anew) throws SQLException {
 		this.alteration = alteration;
 		this.stored = new TableDraft(alteration.table().object());
 		for (ColumnDraft column : columns) {
 			ColumnDraft old = this.stored.find(column.name());
-			if (old != null) {
-				this.changes.add(new TypeChange(alteration.name(), old, column));
+			TypeChange change = (old != null) ? new TypeChange(alteration.name(), old, column) : null;
+			if (change != null && !change.isNone()) {
+				this.changes.add(change);
 			}
 		}
+		this.anew = anew;
 	}
 
 	/**
@@ -85,6 +90,10 @@ final class Retranslation {
 
 	private void translate(Clause clause) throws SQLException {
 		Expression expression = Objects.requireNonNull(clause.node().expression());
+		if (clause.is(Kind.GENERATED) && this.anew.stream().anyMatch((column) -> column.clauses().contains(clause))) {
+			clause.redefine(translated(clause, OldDefinitions.written(this.stored, clause)));
+			return;
+		}
 		List<TypeChange> reasons = this.changes.stream()
 			.filter((change) -> expression.uses(change.name()) || generates(clause, change))
 			.toList();
@@ -93,8 +102,7 @@ final class Retranslation {
 		}
 		String name = describe(clause);
 		String written = clause.stored().original();
-		if (written == null
-				&& reasons.stream().anyMatch((change) -> change.isOfMeaning() || generates(clause, change))) {
+		if (written == null && reasons.stream().anyMatch((change) -> change.isOfType() || generates(clause, change))) {
 			written = OldDefinitions.written(this.stored, clause);
 			for (TypeChange change : reasons) {
 				requireKnownRounding(name, clause, written, change);

@@ -65,6 +65,8 @@ public final class TableAlteration {
 
 	private final List<ColumnDraft> retyped = new ArrayList<>();
 
+	private final List<ColumnDraft> anew = new ArrayList<>();
+
 	private final List<SchemaChange> afterwards = new ArrayList<>();
 
 	private final List<DeferredAction> lastActions = new ArrayList<>();
@@ -206,6 +208,14 @@ public final class TableAlteration {
 	}
 
 	/**
+	 * Note that the old expression of a generated column is to be translated anew.
+	 */
+	void translateAnew(ColumnDraft column) {
+		this.anew.add(column);
+		needsNewDefinition();
+	}
+
+	/**
 	 * Drop the foreign keys that lose their target, instead of refusing the change.
 	 */
 	public void cascade() {
@@ -260,8 +270,8 @@ public final class TableAlteration {
 	 */
 	public void apply() throws SQLException {
 		if (!this.outdated) {
-			if (!this.retyped.isEmpty()) {
-				new Retranslation(this, this.retyped).run();
+			if (!this.retyped.isEmpty() || !this.anew.isEmpty()) {
+				new Retranslation(this, this.retyped, this.anew).run();
 			}
 			dropDependentKeys();
 			if (this.redefines || !hasShortcuts()) {
@@ -278,6 +288,7 @@ public final class TableAlteration {
 		this.conversions.clear();
 		this.added.clear();
 		this.retyped.clear();
+		this.anew.clear();
 		this.redefines = false;
 		this.cascades = false;
 		this.outdated = true;

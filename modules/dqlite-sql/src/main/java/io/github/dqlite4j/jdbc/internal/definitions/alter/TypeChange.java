@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.definitions.changes.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.model.ColumnDraft;
 import io.github.dqlite4j.jdbc.internal.definitions.model.TableDraft;
+import io.github.dqlite4j.jdbc.internal.definitions.model.TypeConversion;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
@@ -48,16 +49,31 @@ record TypeChange(String table, ColumnDraft before, ColumnDraft after) {
 	}
 
 	/**
-	 * Return whether an expression without an original is to be translated again. That is
-	 * so for any change, even to the same type, except those that cannot give its values
-	 * another meaning: more labels, and another length of a text. Such a change must not
-	 * fail for a definition that an earlier release has accepted.
+	 * Return whether the column has only got the type, form and collation that it had.
 	 */
-	boolean isOfMeaning() {
+	boolean isNone() {
+		String from = this.before.markedType();
+		String to = this.after.markedType();
+		return former().equals(next()) && (from.equalsIgnoreCase(to) || TypeConversion.keepsValues(from, to))
+				&& this.after.labels().equals(this.before.labels()) && keepsCollation();
+	}
+
+	private boolean keepsCollation() {
+		return this.before.text(Kind.COLLATE).equals(this.after.text(Kind.COLLATE));
+	}
+
+	/**
+	 * Return whether an expression without an original is to be translated again. That is
+	 * so unless the change cannot give its values another meaning, as with more labels,
+	 * or another length of a text. Such a change must not fail for a definition that an
+	 * earlier release has accepted.
+	 */
+	boolean isOfType() {
 		boolean staysText = former().kind() == SqlType.Kind.TEXT && next().kind() == SqlType.Kind.TEXT
 				&& former().form() == next().form() && this.before.labels().isEmpty() == this.after.labels().isEmpty()
-				&& this.before.text(Kind.COLLATE).equals(this.after.text(Kind.COLLATE));
-		return !staysText || former().size() == next().size() && !isOfLabels();
+				&& keepsCollation();
+		return !staysText
+				&& !(former().equals(next()) && this.after.labels().equals(this.before.labels()) && keepsCollation());
 	}
 
 	/**
@@ -66,14 +82,6 @@ record TypeChange(String table, ColumnDraft before, ColumnDraft after) {
 	boolean isOfValues() {
 		return former().kind() != next().kind() || former().scale() != next().scale() || isOfWidth()
 				|| !this.after.labels().equals(this.before.labels());
-	}
-
-	/**
-	 * Like {@link #isOfMeaning}, but not for the same type.
-	 */
-	boolean isOfType() {
-		return isOfMeaning() && (!former().equals(next()) || !this.after.labels().equals(this.before.labels())
-				|| !this.before.text(Kind.COLLATE).equals(this.after.text(Kind.COLLATE)));
 	}
 
 	/**

@@ -39,16 +39,39 @@ public record FormKeys(StoredSchema catalog) {
 		boolean changes = false;
 		for (int i = 0; key.fits(parent) && i < key.columns().size(); i++) {
 			ColumnDraft column = child.column(key.columns().get(i));
-			ColumnDraft target = parent.column(key.targets(parent).get(i));
-			if (column.form().isSimple() && target.form() == StoredForm.NONE
-					&& StoredForm.ofType(target.type()) == column.form()) {
+			if (isOlder(parent.column(key.targets(parent).get(i)), column.form())) {
 				column.dropForm();
 				changes = true;
 			}
 		}
 		if (changes) {
 			new Rebuild(this.catalog, table, child, table.indexes(), Map.of()).run();
+			// it may be a parent too
+			align(this.catalog.referencesTo(this.catalog.get(key.childName())));
 		}
+	}
+
+	/**
+	 * Return whether a column refers to one that lacks a form.
+	 * @param child the table of the column, as a statement has changed it so far
+	 */
+	public boolean hasOlderParent(TableDraft child, ColumnDraft column, StoredForm form) throws SQLException {
+		for (ForeignKey key : form.isSimple() ? child.references() : List.<ForeignKey>of()) {
+			StoredTable stored = this.catalog.find(key.parentName());
+			TableDraft parent = key.parent().equalsIgnoreCase(child.table().name()) ? child
+					: (stored != null && stored.object().isPlainTable()) ? new TableDraft(stored.object()) : null;
+			for (int i = 0; parent != null && key.fits(parent) && i < key.columns().size(); i++) {
+				ColumnDraft target = parent.column(key.targets(parent).get(i));
+				if (column.is(key.columns().get(i)) && target != column && isOlder(target, form)) {
+					return true;
+				}
+			}
+		}
+		return false;
+	}
+
+	private static boolean isOlder(ColumnDraft parent, StoredForm form) {
+		return form.isSimple() && parent.form() == StoredForm.NONE && StoredForm.ofType(parent.type()) == form;
 	}
 
 }
