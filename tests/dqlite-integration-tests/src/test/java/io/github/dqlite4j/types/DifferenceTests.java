@@ -55,7 +55,7 @@ class DifferenceTests {
 			create table t (a int, primary key (a) deferrable)                    | : Only foreign keys
 			alter table given add unique (n) deferrable initially deferred        |
 			create table t (a int references tree deferrable initially deferred)  |
-			select sqrt(price) from item                                          | sqrt: Roots
+			select sqrt(price) from item                                          |
 			create table t (s text default c, b bool default true, n int default null, d date default current_date) |
 			create table t (n num); select sum(n) from t                          | t.n: Fractions
 			insert into land (code) values (?[text de])                           | land.code: This older CHAR(n)

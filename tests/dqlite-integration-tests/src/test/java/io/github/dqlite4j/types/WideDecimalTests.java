@@ -21,7 +21,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.github.dqlite4j.testing.InProcessNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,8 +30,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
+import io.github.dqlite4j.testing.InProcessNode;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Compares wide decimals with {@link BigDecimal}, and checks their plans and metadata.
@@ -167,23 +169,22 @@ class WideDecimalTests {
 			.isEqualTo("1; 2; 1; 1");
 		assertThat(run("select count(*) over (order by a range ?[decimal 0.1] preceding) from t order by a"))
 			.isEqualTo("1; 2; 1; 1");
-		assertThat(run("select count(*) over (w range 1 preceding) from t window w as (order by a) order by a"))
-			.isEqualTo("1; 2; 1; 1");
 	}
 
 	@ParameterizedTest
 	@CsvSource(delimiter = ';', textBlock = """
-			numeric(9,2); (order by a range 0.1 preceding) from t; false
-			numeric; (order by a range unbounded preceding) from t; false
-			numeric(12,8); (order by a range 0.1 preceding) from t; true
-			numeric; (order by a range 0.1 preceding) from t; true
-			numeric(9,2); (order by a range 0.1 + 0.1 preceding) from t; true
-			numeric(9,2); (w range 0.1 preceding) from t window w as (order by a); true
-			numeric(38,2); (w range 0.1 preceding) from t window w as (order by a); true
+			numeric(12,8); (order by a range 0.1 preceding) from t; 0.00000001
+			numeric; (order by a range 0.1 preceding) from t; 0.0000001
+			numeric(9,2); (order by a / 3 range 0.1 preceding) from t; 1
+			numeric(9,2); (order by a range 0.1 + 0.1 preceding) from t; 0.7
+			numeric(38,2); (w range 0.1 preceding) from t window w as (order by a); 0.7
 			""")
-	void aRangeFrameWarnsOfDoubles(String type, String window, boolean warns) throws Exception {
+	void aRangeFrameRefusesAKeyThatItWouldCompareAsADouble(String type, String window, String key) throws Exception {
 		run("create table t (a " + type + ")");
-		assertThat(logs("select count(*) over " + window, "bounds of this frame")).isEqualTo(warns);
+		run("insert into t values (3), (null)");
+		assertThat(run("select count(*) over " + window)).isEqualTo("1; 1");
+		run("insert into t values (" + key + ")");
+		assertThatThrownBy(() -> run("select count(*) over " + window)).hasMessageContaining("bounds exactly");
 	}
 
 	@ParameterizedTest

@@ -60,6 +60,10 @@ public final class SqlState {
 
 	public static final String INVALID_ARGUMENT_FOR_NTH_VALUE_FUNCTION = "22016";
 
+	public static final String INVALID_ARGUMENT_FOR_LOG = "2201E";
+
+	public static final String INVALID_ARGUMENT_FOR_POWER_FUNCTION = "2201F";
+
 	public static final String INVALID_CHARACTER_VALUE_FOR_CAST = "22018";
 
 	public static final String INVALID_REGULAR_EXPRESSION = "2201B";

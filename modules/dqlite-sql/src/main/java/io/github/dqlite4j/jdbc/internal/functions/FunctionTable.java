@@ -44,12 +44,14 @@ final class FunctionTable {
 		add("TRUNC", "float -> float | numeric int? -> numeric", Trait.UNTYPED_IN_DDL);
 		add("MOD", "whole whole -> whole | numeric numeric -> numeric | +float float -> float", Trait.NEEDS_TYPE);
 		add("PI", "-> float");
-		add("SQRT", "float -> float");
+		add("SQRT", "float -> float | numeric -> numeric");
 		add("DEGREES RADIANS", "float -> float", Trait.UNTYPED_IN_DDL);
-		add("EXP LN LOG10 SIN COS TAN", "float -> float", Trait.PLATFORM_DEPENDENT);
-		add("LOG", "float -> float | numeric numeric -> float | +float float -> float", Trait.PLATFORM_DEPENDENT);
+		add("EXP LN LOG10", "float -> float | numeric -> numeric", Trait.PLATFORM_DEPENDENT);
+		add("SIN COS TAN", "float -> float", Trait.PLATFORM_DEPENDENT);
+		add("LOG", "float -> float | numeric -> numeric | numeric numeric -> numeric | +float float -> float",
+				Trait.PLATFORM_DEPENDENT);
 		add("LOG2", "float -> float", Trait.PLATFORM_DEPENDENT, Trait.EXTENSION);
-		add("POW POWER", "float float -> float", Trait.PLATFORM_DEPENDENT);
+		add("POW POWER", "float float -> float | numeric numeric -> numeric", Trait.PLATFORM_DEPENDENT);
 		add("ASIN ACOS ATAN SINH COSH TANH ASINH ACOSH ATANH", "float -> float", Trait.PLATFORM_DEPENDENT,
 				Trait.UNTYPED_IN_DDL);
 		add("ATAN2", "float float -> float", Trait.PLATFORM_DEPENDENT, Trait.UNTYPED_IN_DDL);

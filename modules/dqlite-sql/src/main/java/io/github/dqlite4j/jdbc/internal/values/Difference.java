@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
  */
 public enum Difference {
 
-	APPROXIMATE("Roots, powers and logarithms of decimals have only 15 digits. Round the result, or use BigDecimal"),
+	APPROXIMATE(
+			"Roots, powers and logarithms of decimals have only 15 digits on this engine. Round the result, or use BigDecimal"),
 
 	DOUBLE_AS_TEXT(
 			"On this engine, its last digits in a text or in JSON can differ from PostgreSQL's, and the float 0.1 is written as 0.10000000149011612. "
@@ -52,8 +53,9 @@ public enum Difference {
 			"Verbatim SQL reads this view as it is stored, where it takes a wide decimal for a text, so 9.5 can be greater than 100, and 1.0 differ from 1.00. "
 					+ "Let the driver translate the statement, or create the view again with /* verbatim */"),
 
-	RANGE_BOUNDS("The bounds of this frame may be calculated as doubles, so a row exactly on a bound can be missed. "
-			+ "Cast the sort key to a NUMERIC with at most six places, and write it in one window with a literal or parameter as the offset");
+	RANGE_BOUNDS(
+			"On this engine, the bounds of this frame are calculated as doubles, so a row exactly on a bound can be missed. "
+					+ "Multiply the sort key and the offset, so that both are whole");
 
 	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.differences");
 

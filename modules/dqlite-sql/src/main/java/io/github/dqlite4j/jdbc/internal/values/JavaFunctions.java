@@ -1,5 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.values;
 
+import java.math.BigDecimal;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,7 +35,21 @@ public final class JavaFunctions {
 		table.add(new JavaFunction("dqlite_cidr", 2, 1, (x) -> NetworkAddress.cidr(x.value(0), x.textOrNull(1))));
 		table.add(new JavaFunction("dqlite_macaddr", 2, 1, (x) -> NetworkAddress.mac(x.value(0), x.textOrNull(1))));
 		table.add(new JavaFunction("dqlite_respell", 2, (x) -> Cases.respell(x.text(0), x.text(1))));
+		table.add(new JavaFunction("dqlite_sqrt", 2, (x) -> DecimalPowers.sqrt(decimal(x, 0)).toPlainString()));
+		table.add(new JavaFunction("dqlite_exp", 2, (x) -> DecimalPowers.exp(decimal(x, 0)).toPlainString()));
+		table.add(new JavaFunction("dqlite_ln", 2, (x) -> DecimalPowers.ln(decimal(x, 0)).toPlainString()));
+		table.add(new JavaFunction("dqlite_log", 4,
+				(x) -> DecimalPowers.log(decimal(x, 0), decimal(x, 2)).toPlainString()));
+		table.add(new JavaFunction("dqlite_power", 4,
+				(x) -> DecimalPowers.power(decimal(x, 0), decimal(x, 2)).toPlainString()));
 		return List.copyOf(table);
+	}
+
+	/**
+	 * Read a number, and its least scale behind it.
+	 */
+	private static BigDecimal decimal(JavaFunction.Arguments arguments, int index) throws SQLException {
+		return Decimals.scaled(arguments.value(index), arguments.integer(index + 1));
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
 
 import org.jspecify.annotations.Nullable;
 
@@ -100,8 +101,9 @@ public final class SqliteCalls {
 			case "MOD" -> (this.arguments.size() == 2) ? modulo() : null;
 			case "LOWER", "UPPER" -> (this.arguments.size() == 1)
 					? CaseFolding.of(this.context, name.equals("LOWER"), first(), write(List.of(first().sql()))) : null;
-			case "POW", "POWER" -> power(finite(name));
-			case "SQRT", "EXP", "LN", "LOG", "LOG10", "ASIN", "ACOS", "ACOSH", "ATANH" -> finite(name);
+			case "POW", "POWER" -> hasExactPower() ? exactPower("POWER") : power(finite(name));
+			case "SQRT", "EXP", "LN", "LOG", "LOG10" -> hasExactPower() ? exactPower(name) : finite(name);
+			case "ASIN", "ACOS", "ACOSH", "ATANH" -> finite(name);
 			default -> SqliteTimeFunctions.has(name) ? clock(name) : null;
 		};
 		return (special != null) ? special : other(name);
@@ -198,12 +200,31 @@ public final class SqliteCalls {
 		return name.startsWith("JSON_") || name.equals("QUOTE") || name.equals("PRINTF") || name.equals("FORMAT");
 	}
 
+	private boolean hasExactPower() {
+		return this.type.kind() == Kind.DECIMAL && this.context.target().hasForms()
+				&& this.context.backend().hasExactDecimals() && !this.context.indexes().has(this.call);
+	}
+
+	/**
+	 * {@code sqrt(price)} becomes {@code dqlite_sqrt(price, 2)}.
+	 */
+	private Value exactPower(String name) throws SQLException {
+		boolean ofTen = name.startsWith("LOG") && this.arguments.size() == 1;
+		StringJoiner sql = new StringJoiner(", ",
+				ofTen ? "dqlite_log(10, 0, " : "dqlite_" + name.toLowerCase(Locale.ROOT) + "(", ")");
+		for (Value argument : this.arguments) {
+			sql.add(DecimalSql.operand(this.context, argument) + ", " + argument.type().leastScale());
+		}
+		return DecimalSql.result(sql.toString(), -1, this.arguments.stream().allMatch(DecimalSql::isSoft));
+	}
+
 	/**
 	 * SQLite's functions give NULL or an infinity where they have no result.
 	 */
 	private Value finite(String name) throws SQLException {
-		Value result = other(name);
-		if (this.arguments.stream().anyMatch((value) -> !DecimalSql.isSoft(value))) {
+		Value result = Value.of(other(name).sql(), SqlType.of(Kind.DOUBLE), Form.STORED);
+		if (this.type.kind() == Kind.DECIMAL
+				&& this.arguments.stream().anyMatch((value) -> !DecimalSql.isSoft(value))) {
 			Difference.APPROXIMATE.appliesTo(name.toLowerCase(Locale.ROOT));
 		}
 		if (!this.context.checksOnNode() || this.context.indexes().has(this.call)) {

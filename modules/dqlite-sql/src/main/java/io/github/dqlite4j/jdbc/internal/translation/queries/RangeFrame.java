@@ -50,7 +50,9 @@ public record RangeFrame(Context context, Expressions expressions, List<Expressi
 	 * Return the sort key, and put the offsets in its unit.
 	 */
 	public String key(Splice text, Expression term, Value value) throws SQLException {
-		warnOfDoubles(value);
+		if (value.is(Kind.DECIMAL) && value.type().scale() != 0 && this.context.isForOtherEngine()) {
+			Difference.RANGE_BOUNDS.appliesTo("A window with RANGE and an offset");
+		}
 		if (!value.is(Kind.DECIMAL) || !this.context.backend().hasExactDecimals()) {
 			return DecimalSql.number(this.context, value);
 		}
@@ -61,22 +63,24 @@ public record RangeFrame(Context context, Expressions expressions, List<Expressi
 		}
 		Value units = (places == 0) ? value
 				: DecimalSql.calculate(this.context, value, "*", Value.ofInt("1" + "0".repeat(places)));
-		if (units.is(Value.Form.DIGITS) && (value.isWide() || value.type().scale() >= 0 && readsWide(term))) {
-			return DecimalTexts.number(DecimalTexts.trimmed(units.sql()), this.context.backend()
+		boolean mayBeLong = units.is(Value.Form.DIGITS)
+				&& (value.isWide() || value.type().scale() >= 0 && readsWide(term));
+		String sql = !mayBeLong ? DecimalSql.number(this.context, units) : DecimalTexts
+			.number(DecimalTexts.trimmed(units.sql()), this.context.backend()
 				.failure(SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
 						"A window with RANGE and an offset can't sort by a decimal with more than 15 digits. Round it, or cast it to float8"));
-		}
-		return DecimalSql.number(this.context, units);
+		return (value.type().scale() == places) ? sql : whole(sql);
 	}
 
 	/**
-	 * Warn if the key is a decimal that is not counted in whole units.
+	 * A fraction of the unit would be a double, and could miss a bound on which it lies.
 	 */
-	private void warnOfDoubles(Value key) {
-		int counted = this.context.backend().hasExactDecimals() ? places(key) : 0;
-		if (key.is(Kind.DECIMAL) && key.type().scale() != counted && !this.context.isDefinition()) {
-			Difference.RANGE_BOUNDS.appliesTo("A window with RANGE and an offset");
-		}
+	private String whole(String units) {
+		return this.context.backend()
+			.unless("(%1$s) <> CAST(%1$s AS INTEGER)".formatted(units), SqlState.NOT_SUPPORTED,
+					"A window with RANGE can't compare this decimal with its bounds exactly. Round it to " + MOST_PLACES
+							+ " places, and write the order and a plain offset in one window. Or cast it to float8",
+					units);
 	}
 
 	private int places(Value value) {
@@ -85,7 +89,7 @@ public record RangeFrame(Context context, Expressions expressions, List<Expressi
 			return 0;
 		}
 		int scale = value.type().scale();
-		return (scale >= 0) ? Math.min(scale, MOST_PLACES) : value.isWide() ? MOST_PLACES : 0;
+		return (scale >= 0) ? Math.min(scale, MOST_PLACES) : MOST_PLACES;
 	}
 
 	private boolean readsWide(Expression term) throws SQLException {
