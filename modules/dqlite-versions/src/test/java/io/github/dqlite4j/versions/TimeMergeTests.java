@@ -46,8 +46,6 @@ class TimeMergeTests {
 		assertThat(query(connection, "SELECT made::text FROM t AS OF 'v1'")).containsExactly("2024-06-01 12:00:00");
 		assertThatThrownBy(() -> run(connection, "INSERT INTO t (id, made) SELECT 9, made FROM t AS OF 'v1'"))
 			.hasMessageContaining("could shift them");
-		run(connection, "INSERT INTO t (id, made) SELECT 9, max(date) FROM dolt_log",
-				"INSERT INTO t (id, made) SELECT 10, date FROM dolt_log LIMIT 1");
 	}
 
 	@Test
@@ -57,6 +55,9 @@ class TimeMergeTests {
 				"CREATE TABLE t (id INT PRIMARY KEY, made TIMESTAMP)");
 		assertThat(query(connection, "SELECT name FROM sqlite_schema WHERE sql LIKE '%stored form%'"))
 			.containsExactly("t");
+		run(connection, "INSERT INTO t SELECT 1, date FROM dolt_log LIMIT 1");
+		assertThat(query(connection, "SELECT id FROM t WHERE made IN (SELECT date FROM dolt_log)"))
+			.containsExactly("1");
 	}
 
 }

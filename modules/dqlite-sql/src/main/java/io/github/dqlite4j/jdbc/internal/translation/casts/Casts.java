@@ -229,7 +229,7 @@ public final class Casts {
 
 	private static Value castToTime(Context context, Value value, SqlType type) throws SQLException {
 		TimeRule rule = context.timeRules().of(null);
-		boolean hasOlder = rule == TimeRule.OLDER || rule == TimeRule.MIXED || context.isDefinition();
+		boolean hasOlder = context.timeRules().hasOlder() || context.isDefinition();
 		if (value.known() != null) {
 			String sql = (!hasOlder && (type.kind() == Kind.TIMESTAMP || type.kind() == Kind.TIME)
 					&& rule == TimeRule.NONE) ? context.derive(value, (given) -> timeWithoutTable(given, type))

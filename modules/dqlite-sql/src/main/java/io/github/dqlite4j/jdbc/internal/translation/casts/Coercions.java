@@ -242,7 +242,22 @@ public final class Coercions {
 				default -> local;
 			};
 		}
-		return converted(context, DecimalSql.number(context, value.withSql(local)), type, digits, name);
+		String time = converted(context, DecimalSql.number(context, value.withSql(local)), type, digits, name);
+		boolean mayBeInstant = hasForm && type.kind() == Kind.TIMESTAMP && context.timeRules().hasOlder()
+				&& !context.isInSchema();
+		return mayBeInstant ? withoutInstant(context, time, name) : time;
+	}
+
+	/**
+	 * Refuse an instant of an older column for one with the mark. Its local time depends
+	 * on who reads it.
+	 */
+	private static String withoutInstant(Context context, String time, String name) {
+		return context.backend()
+			.unless(time + " GLOB '*Z'", SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+					"An older column holds an instant, but " + name + " takes local times. Run 'dqlite convert', "
+							+ "or cast the value to timestamptz to store its time in the zone of the JVM",
+					time);
 	}
 
 }

@@ -115,6 +115,13 @@ public final class TimeRules {
 	}
 
 	/**
+	 * Return whether a table of the statement has a column of times without the mark.
+	 */
+	public boolean hasOlder() {
+		return this.tables == TimeRule.OLDER || this.tables == TimeRule.MIXED;
+	}
+
+	/**
 	 * Return the rule of each parameter.
 	 */
 	public List<TimeRule> ofParameters() {

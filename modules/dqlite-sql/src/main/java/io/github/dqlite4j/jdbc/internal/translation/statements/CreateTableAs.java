@@ -102,10 +102,11 @@ public record CreateTableAs(String schema, String name, List<Map.Entry<String, S
 
 	/**
 	 * The copy of a column without the mark has none either, so that it keeps its values.
+	 * That also holds for a time that may be calculated from one.
 	 */
 	private static StoredType withForm(Context context, StoredType type, Value value) {
 		boolean hasForm = (value.column() != null) ? value.column().type().form() != StoredForm.NONE
-				: context.target().hasForms();
+				: context.target().hasForms() && !(value.kind().isTemporal() && context.timeRules().hasOlder());
 		return hasForm ? type.withForm(StoredForm.ofType(type.declared())) : type;
 	}
 
