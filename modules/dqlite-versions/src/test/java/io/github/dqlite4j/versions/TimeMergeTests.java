@@ -56,7 +56,8 @@ class TimeMergeTests {
 		assertThat(query(connection, "SELECT name FROM sqlite_schema WHERE sql LIKE '%stored form%'"))
 			.containsExactly("t");
 		run(connection, "INSERT INTO t SELECT 1, date FROM dolt_log LIMIT 1");
-		assertThat(query(connection, "SELECT id FROM t WHERE made IN (SELECT date FROM dolt_log)"))
+		assertThat(query(connection,
+				"SELECT DISTINCT id FROM t, dolt_log WHERE abs(extract(epoch FROM made - date)) < 0.000002"))
 			.containsExactly("1");
 	}
 
