@@ -253,7 +253,7 @@ class SqlCommandTests {
 		assertThat(lines("-m", "csv", "--no-headers", "-c", ".tables ITEM", "-c", ".indexes ITEM"))
 			.containsExactly("item,table", "item_name,item");
 		assertThat(lines("-c", "\\d item")).containsExactly(
-				"CREATE TABLE item (id /* declared key: integer */ INTEGER primary key, name text, price real, data blob);",
+				"CREATE TABLE item (id /* declared key: integer */ INTEGER primary key, name text COLLATE dqlite_unicode, price /* stored form */ real, data blob);",
 				"CREATE INDEX item_name on item (name);");
 		assertThat(lines("-m", "csv", "--no-headers", "-c", ".indexes item")).containsExactly("item_name,item");
 		run("-c", ".schema nothing").failed(ExitStatus.FAILED, ".tables");
