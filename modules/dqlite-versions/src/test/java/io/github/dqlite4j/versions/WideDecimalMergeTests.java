@@ -53,7 +53,7 @@ class WideDecimalMergeTests {
 				"100.00", "100.00");
 		assertThat(
 				query(main, "SELECT jsonb_build_array(min(p), max(p), count(DISTINCT p), sum(p)) FROM dolt_history_s"))
-			.containsExactly("[9.25,100.00,2,218.50]");
+			.containsExactly("[9.25, 100.00, 2, 218.50]");
 		assertThat(query(main, "SELECT to_p - from_p FROM dolt_diff_s WHERE to_p > from_p"))
 			.containsExactly("12345678901234567880.87");
 	}
@@ -65,7 +65,7 @@ class WideDecimalMergeTests {
 		Connection main = retyped(before, after);
 		assertThat(query(main, "SELECT p FROM dolt_history_s WHERE p < 50 ORDER BY p")).containsExactly("9", "9.25");
 		assertThat(query(main, "SELECT jsonb_build_array(from_p, to_p) FROM dolt_diff_s WHERE to_p <> from_p"))
-			.containsExactly("[9.25,9]");
+			.containsExactly("[9.25, 9]");
 		run(main, "ALTER TABLE s RENAME p TO q", "CALL dolt_commit('-Am', 'rename')");
 		assertThat(query(main, "SELECT max(q) FROM dolt_history_s WHERE q < 50")).containsExactly("9.25");
 	}
