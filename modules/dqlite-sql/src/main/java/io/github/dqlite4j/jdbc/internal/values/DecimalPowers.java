@@ -1,9 +1,11 @@
 package io.github.dqlite4j.jdbc.internal.values;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.sql.SQLException;
+import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.SqlState;
@@ -35,8 +37,7 @@ final class DecimalPowers {
 		}
 		int groups = (number.signum() != 0) ? Math.floorDiv(exponent(number), 4) : 0;
 		int scale = scale(2 * groups + 1, number, number);
-		return new BigDecimal(number.setScale(2 * scale + 2).unscaledValue().sqrt(), scale + 1).setScale(scale,
-				RoundingMode.HALF_UP);
+		return Objects.requireNonNull(Decimals.root(number.setScale(scale)));
 	}
 
 	static BigDecimal exp(BigDecimal number) throws SQLException {
@@ -73,7 +74,9 @@ final class DecimalPowers {
 			return BigDecimal.valueOf((exponent.signum() == 0) ? 1 : 0).setScale(small ? scale(0, base, base) : DIGITS);
 		}
 		int before = Math.max(exponent(exponent) + 1, 0);
-		double size = checked(ln(base.abs(), before + GUARD).multiply(exponent).doubleValue() / LN_10);
+		double ln = (small && before < 5) ? roughLn(base.abs()) * exponent.intValue()
+				: ln(base.abs(), before + GUARD).multiply(exponent).doubleValue();
+		double size = checked(ln / LN_10);
 		int scale = small ? scale(0, base, base) : scale((int) size, base, exponent);
 		int digits = scale + Math.max((int) size, 0) + before + GUARD;
 		if (whole && before < 9 && size >= -scale - 2) {
@@ -152,22 +155,27 @@ final class DecimalPowers {
 	}
 
 	/**
-	 * Halve the number until its series is short, and square the sum as often.
+	 * Halve the number until its series is short, and square the sum as often. Binary
+	 * fractions are several times faster than decimals here.
 	 */
-	private static BigDecimal exp(BigDecimal number, MathContext wanted) {
+	private static BigDecimal exp(BigDecimal number, MathContext digits) {
 		int halvings = Math.max(Math.getExponent(number.doubleValue()) + 8, 0);
-		MathContext digits = new MathContext(wanted.getPrecision() + halvings / 3 + 3);
-		BigDecimal small = number.divide(BigDecimal.valueOf(1L << halvings), digits);
-		BigDecimal sum = BigDecimal.ONE;
-		BigDecimal term = BigDecimal.ONE;
+		int bits = digits.getPrecision() * 10 / 3 + halvings + 8;
+		BigInteger one = BigInteger.ONE.shiftLeft(bits);
+		BigInteger small = number.abs().multiply(new BigDecimal(one)).toBigInteger().shiftRight(halvings);
+		BigInteger sum = one;
+		BigInteger term = one;
 		for (int i = 1; term.signum() != 0; i++) {
-			term = term.multiply(small).divide(BigDecimal.valueOf(i), digits.getPrecision(), RoundingMode.DOWN);
+			term = term.multiply(small).shiftRight(bits).divide(BigInteger.valueOf(i));
 			sum = sum.add(term);
 		}
 		for (int i = 0; i < halvings; i++) {
-			sum = sum.multiply(sum, digits);
+			sum = sum.multiply(sum).shiftRight(bits);
 		}
-		return sum;
+		int places = digits.getPrecision() + ((number.signum() < 0) ? sum.bitLength() - bits + 3 : 0) / 3;
+		BigInteger unit = BigInteger.TEN.pow(places);
+		return new BigDecimal(
+				(number.signum() < 0) ? unit.shiftLeft(bits).divide(sum) : sum.multiply(unit).shiftRight(bits), places);
 	}
 
 }
