@@ -41,7 +41,6 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
-import io.github.dqlite4j.jdbc.internal.values.Floats;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.DqliteBlob;
@@ -259,7 +258,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		}
 		BigDecimal value = ColumnReader.getBigDecimal(row, column - 1);
 		if (value != null && isReal(column)) {
-			return new BigDecimal(Floats.text(value.doubleValue(), true));
+			return new BigDecimal(known(column).text(value.doubleValue()));
 		}
 		if (value == null || row.type(column - 1) == ValueType.TEXT) {
 			return value;
@@ -343,7 +342,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	private Object number(Number value, int column) throws SQLException {
 		ResultType known = known(column);
 		if (value instanceof Double stored && known.type().kind() == SqlType.Kind.DOUBLE) {
-			return TypedValues.floating(stored, known);
+			return known.floating(stored);
 		}
 		if (value instanceof Long && known.type().kind() == SqlType.Kind.INTEGER && !known.declared().isEmpty()) {
 			// this spares an ID the round trip for its declaration

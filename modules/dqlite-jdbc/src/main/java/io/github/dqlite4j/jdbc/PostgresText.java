@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.schema.ResultType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.values.Floats;
 import io.github.dqlite4j.protocol.RowBatch;
 
 /**
@@ -28,7 +27,7 @@ final class PostgresText {
 		Kind kind = known.type().kind();
 		return switch (row.type(column)) {
 			case INTEGER, BOOLEAN -> (kind == Kind.BOOLEAN && readAs != null) ? ofBoolean(row.getLong(column)) : null;
-			case FLOAT -> (kind == Kind.DOUBLE) ? ofDouble(row.getDouble(column), known) : null;
+			case FLOAT -> (kind == Kind.DOUBLE) ? known.text(row.getDouble(column)) : null;
 			case BLOB -> (kind == Kind.BYTEA) ? "\\x" + HexFormat.of().formatHex(row.getBytes(column)) : null;
 			default -> null;
 		};
@@ -36,10 +35,6 @@ final class PostgresText {
 
 	private static @Nullable String ofBoolean(long stored) {
 		return (stored == 1) ? "t" : (stored == 0) ? "f" : null;
-	}
-
-	private static String ofDouble(double value, ResultType known) {
-		return Floats.text(value, TypedValues.floating(value, known) instanceof Float);
 	}
 
 }

@@ -119,15 +119,6 @@ final class TypedValues {
 	}
 
 	/**
-	 * Return a double as a {@link Float} if its column has single precision.
-	 */
-	static Number floating(double value, ResultType known) {
-		float single = (float) value;
-		boolean inRange = Float.isInfinite(single) == Double.isInfinite(value) && (single == 0) == (value == 0);
-		return (inRange && known.singlePrecision()) ? (Number) single : (Number) value;
-	}
-
-	/**
 	 * Return a UUID, or the text if it is none.
 	 */
 	static Object uuid(String text) {

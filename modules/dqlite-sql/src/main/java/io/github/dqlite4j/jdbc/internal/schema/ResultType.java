@@ -4,6 +4,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.values.Floats;
+
 /**
  * What the values of a result column are, for those who write them into other statements.
  *
@@ -20,5 +22,21 @@ public record ResultType(SqlType type, String declared, List<String> labels, @Nu
 	 * The type of a column about which the translation knows nothing.
 	 */
 	public static final ResultType UNKNOWN = new ResultType(SqlType.UNKNOWN, "", List.of(), null, false);
+
+	/**
+	 * Return a double as a {@link Float} if its column has single precision.
+	 */
+	public Number floating(double value) {
+		float single = (float) value;
+		boolean inRange = Float.isInfinite(single) == Double.isInfinite(value) && (single == 0) == (value == 0);
+		return (inRange && this.singlePrecision) ? (Number) single : (Number) value;
+	}
+
+	/**
+	 * Return the text that PostgreSQL prints for a double of this column.
+	 */
+	public String text(double value) {
+		return Floats.text(value, this.type.form() == StoredForm.REAL || floating(value) instanceof Float);
+	}
 
 }
