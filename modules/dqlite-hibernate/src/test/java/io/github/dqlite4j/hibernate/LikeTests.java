@@ -75,13 +75,13 @@ class LikeTests {
 				// an escape character at the end has no meaning
 				String pattern = text(random).replaceFirst("(?<!\\\\)((?:\\\\\\\\)*)\\\\$", "$1");
 				List<String> expected = words.stream().filter((word) -> matches(word, pattern)).toList();
-				String query = "select text from Word where text like %s escape '\\' order by text";
+				String query = "select text from Word where text like %s escape '\\'";
 				assertThat(session.createSelectionQuery(query.formatted(":p"), String.class)
 					.setParameter("p", pattern)
-					.list()).as(pattern).isEqualTo(expected);
+					.list()).as(pattern).containsExactlyInAnyOrderElementsOf(expected);
 				assertThat(session.createSelectionQuery(query.formatted("'" + pattern + "'"), String.class).list())
 					.as(pattern)
-					.isEqualTo(expected);
+					.containsExactlyInAnyOrderElementsOf(expected);
 			}
 		});
 	}
@@ -125,12 +125,12 @@ class LikeTests {
 		SessionFactory factory = database.build("create", Map.of(), Word.class);
 		factory.inTransaction((session) -> WORDS.forEach((word) -> session.persist(new Word(word))));
 		return factory.fromSession((session) -> {
-			SelectionQuery<String> query = session
-				.createSelectionQuery("select text from Word where " + predicate + " order by text", String.class);
+			SelectionQuery<String> query = session.createSelectionQuery("select text from Word where " + predicate,
+					String.class);
 			for (String parameter : parameters) {
 				query.setParameter("p", parameter, String.class);
 			}
-			return query.list();
+			return query.list().stream().sorted().toList();
 		});
 	}
 

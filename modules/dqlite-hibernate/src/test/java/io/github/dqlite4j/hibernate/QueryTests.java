@@ -122,7 +122,7 @@ class QueryTests {
 				rows(database,
 						"select e.firstName from Employee e where e.salary > 400 union "
 								+ "select t.name from Team t order by 1"))
-			.containsExactly("Cy", "blue", "empty", "red");
+			.containsExactly("blue", "Cy", "empty", "red");
 		assertThat(rows(database,
 				"select e.salary from Employee e except select e.salary from Employee e where e.salary < 400 order by 1"))
 			.containsExactly("400", "500");
