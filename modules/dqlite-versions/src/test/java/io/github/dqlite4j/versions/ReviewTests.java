@@ -134,7 +134,7 @@ class ReviewTests {
 	@Test
 	void rowsThatViolateConstraintsAreNamed() throws SQLException {
 		Shop shop = Shop.create(node, "CREATE UNIQUE INDEX name ON t (lower(b))",
-				"CREATE TABLE child (id TEXT PRIMARY KEY, t INTEGER REFERENCES t) WITHOUT ROWID");
+				"CREATE TABLE child (id TEXT COLLATE \"C\" PRIMARY KEY, t INTEGER REFERENCES t) WITHOUT ROWID");
 		shop.commit("INSERT INTO t VALUES (3, 3, 'Same')");
 		shop.commitOnBranch("INSERT INTO t VALUES (4, 4, 'fine'), (5, 3, 'same'), (6, 6, 'good')");
 		shop.assertRefused("CALL dolt_merge('f')", "UNIQUE", "(id = 3, a = 3, b = 'Same')",
