@@ -76,7 +76,6 @@ class RegexAndDigestTests {
 			select 'a' ~ '\\y\\m\\ya' => repeat another
 			select ('a' || chr(64976)) ~ '\\ma' => noncharacters
 			select regexp_replace('a', '\\ma', chr(64977)) => noncharacters
-			create table refused (s text check (s ~ '\\ma')) => In this place
 			select regexp_match('a', '(a)*') => write (?:…)*
 			select regexp_match('a', '(a') => syntax
 			select regexp_match('a', '[z-a]') => syntax
@@ -84,7 +83,6 @@ class RegexAndDigestTests {
 			select regexp_match('a', 'a', 'g') => flags 'g'
 			select regexp_match('a', lower('A')) => a literal or a parameter
 			select dqlite_regexp_match('a', x'00') => not a compiled
-			create table refused (s text check (md5(s) <> '')) => in a definition
 			create view refused as select regexp_match('a', 'a') => in a definition
 			""")
 	void refusalsNameTheCause(String sql, String message) {

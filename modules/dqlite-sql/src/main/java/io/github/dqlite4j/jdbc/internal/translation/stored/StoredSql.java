@@ -135,7 +135,8 @@ public final class StoredSql {
 					"Run the JVM in UTC, or use only TIMESTAMP WITH TIME ZONE there");
 		}
 		if (context.target().isInTable() && PrintedSql.hasWord(sql, List.of("SELECT"))) {
-			throw Unsupported.of("In " + subject + ", " + shown + ", which needs a subquery,", "Do that in a trigger");
+			throw Unsupported.of("In " + subject + ", " + shown + ", which needs a subquery,",
+					"Do that in a trigger. One that checks other rows must lock them, as with FOR SHARE");
 		}
 		return sql;
 	}
