@@ -53,6 +53,15 @@ class OptionsApiTests {
 	}
 
 	@Test
+	void orderOfTextsIsThatOfTheDatabaseUnlessItIsSet() {
+		ConnectionOptions on = DqliteUrl.parse(URL + "?unicodeOrder=true");
+		ConnectionOptions off = DqliteUrl.parse(URL + "?unicodeOrder=false");
+		assertThat(this.defaults.unicodeOrder() || this.defaults.codePointOrder()).isFalse();
+		assertThat(on.unicodeOrder() && !on.codePointOrder()).isTrue();
+		assertThat(off.codePointOrder() && !off.unicodeOrder()).isTrue();
+	}
+
+	@Test
 	void allowListIsThatOfTheUrl() {
 		assertThat(DqliteUrl.parse(URL + "?allowedNodes=10.0.0.0/8").allowList())
 			.isEqualTo(AllowedNodes.parse(List.of("10.0.0.0/8")));

@@ -184,6 +184,10 @@ public final class IndexDefinition {
 		if (this.plain) {
 			return bySqliteRules(part, isCondition);
 		}
+		if (part instanceof Expression.Unread) {
+			throw SqlErrors.syntax("The driver does not understand the expression " + Place.shown(part.place().text())
+					+ " of an index. Correct its syntax", SqlState.SYNTAX_ERROR_OR_ACCESS_RULE_VIOLATION);
+		}
 		try {
 			Context context = this.stored.context(Part.INDEX, this.table);
 			String sql = isCondition ? condition(context, part)

@@ -105,6 +105,8 @@ public final class KnownIndexes {
 					case Expression.Name name ->
 						this.columns.contains(name.name()) || name.isWord("TRUE") || name.isWord("FALSE");
 					case Expression.In in -> in.query() == null;
+					case Expression.Call call ->
+						call.filter() == null && call.window() == null && call.order().isEmpty();
 					case Expression.Parameter _, Expression.Subquery _ -> false;
 					default -> true;
 				});
