@@ -24,13 +24,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.internal.FailoverCounts;
 import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
-import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.jdbc.DqliteUrl;
-import io.github.dqlite4j.node.internal.membership.OwnCluster;
-import io.github.dqlite4j.node.internal.transport.NodeSession;
-import io.github.dqlite4j.node.internal.transport.TcpAddress;
-import io.github.dqlite4j.protocol.Request;
-import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.node.BareNodeMain;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
@@ -72,12 +67,7 @@ abstract class ReplayCluster {
 	@BeforeAll
 	void startCluster() throws Exception {
 		this.proxied = new ProxiedCluster(this.nodes, 3);
-		// a bare node does not switch by itself
-		try (NodeSession session = new NodeSession(TcpAddress.resolve(this.proxied.cluster().leader().address()),
-				Awaiting.SOON)) {
-			session.ask(Request.openClusterDatabase(), Response.Empty.class);
-			OwnCluster.setLogFormat(session, LogFormat.BUNDLED);
-		}
+		BareNodeMain.switchLogFormat(this.proxied.cluster().leader().address());
 	}
 
 	@AfterAll

@@ -1,17 +1,24 @@
 package io.github.dqlite4j.node;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
+import io.github.dqlite4j.client.internal.LogFormat;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity.State;
 import io.github.dqlite4j.node.internal.engine.EngineLoader;
 import io.github.dqlite4j.node.internal.engine.NativeNode;
+import io.github.dqlite4j.node.internal.membership.OwnCluster;
+import io.github.dqlite4j.node.internal.transport.NodeSession;
 import io.github.dqlite4j.node.internal.transport.PlainTransport;
 import io.github.dqlite4j.node.internal.transport.TcpAddress;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 
 /**
@@ -32,6 +39,19 @@ public final class BareNodeMain {
 			NodeKey.MEMORY);
 
 	private BareNodeMain() {
+	}
+
+	/**
+	 * Give a cluster of such nodes the newest log format, to which they do not switch by
+	 * themselves. Definitions with our functions need it.
+	 * @param leader the address of its leader
+	 * @throws IOException if that does not answer
+	 */
+	public static void switchLogFormat(String leader) throws IOException {
+		try (NodeSession session = new NodeSession(TcpAddress.resolve(leader), Awaiting.SOON)) {
+			session.ask(Request.openClusterDatabase(), Response.Empty.class);
+			OwnCluster.setLogFormat(session, LogFormat.BUNDLED);
+		}
 	}
 
 	public static void main(String[] args) throws Exception {

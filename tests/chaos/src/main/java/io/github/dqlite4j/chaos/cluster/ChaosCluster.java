@@ -131,6 +131,9 @@ public final class ChaosCluster implements AutoCloseable {
 			}
 			cluster.members.forEach((member) -> member.process().awaitReady());
 			cluster.awaitVoters();
+			if (cluster.isBare()) {
+				BareNodeMain.switchLogFormat(cluster.leader().address());
+			}
 			started = true;
 			return cluster;
 		}

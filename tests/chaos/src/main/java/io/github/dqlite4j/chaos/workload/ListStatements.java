@@ -29,8 +29,7 @@ final class ListStatements {
 		client.prepare("CREATE TABLE IF NOT EXISTS fence (passed INTEGER NOT NULL)", "INSERT INTO fence VALUES (0)",
 				"CREATE TABLE IF NOT EXISTS list (id INTEGER PRIMARY KEY, elements TEXT NOT NULL)",
 				"CREATE TABLE IF NOT EXISTS refusal (list INTEGER NOT NULL)",
-				// the bare nodes behind proxies keep the first log format
-				"/* verbatim */ CREATE TRIGGER IF NOT EXISTS refuse AFTER INSERT ON refusal BEGIN SELECT RAISE(ABORT, 'the list is ['"
+				"CREATE TRIGGER IF NOT EXISTS refuse AFTER INSERT ON refusal BEGIN SELECT RAISE(ABORT, 'the list is ['"
 						+ " || coalesce((SELECT elements FROM list WHERE id = new.list), '') || ']'); END");
 	}
 
