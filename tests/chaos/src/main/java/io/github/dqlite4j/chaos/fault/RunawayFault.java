@@ -89,7 +89,7 @@ final class RunawayFault implements Fault {
 		Victim.last(random, LONGEST_SECONDS * 1000);
 		cluster.write(cargo.database());
 		// half of the rows are changed when it gets stuck
-		String write = Cargo.update(cargo.ticket()) + " AND (id < " + Cargo.ROWS / 2 + " OR (" + ENDLESS + "))";
+		String write = Cargo.update(cargo.ticket()) + " AND (id < " + Cargo.ROWS / 2 + " OR (" + ENDLESS + ") > 0)";
 		for (int i = random.nextInt(MOST_HOGS + 1); i > 0; i--) {
 			runaways.add(endless(cluster, cargo, write, random).start());
 		}
