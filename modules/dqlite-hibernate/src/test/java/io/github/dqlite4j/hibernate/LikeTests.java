@@ -28,6 +28,8 @@ class LikeTests {
 	private static final List<String> WORDS = List.of("abc", "ABC", "a%c", "a_c", "a*c", "a?c", "a[c", "a]c", "a\\c",
 			"äbc", "a\nc", "");
 
+	private static final String BY_CODE_POINTS = " order by collate(text as ucs_basic)";
+
 	@Test
 	void isCaseSensitive(TestDatabase database) {
 		assertThat(like(database, "text like 'a%'")).containsExactly("a\nc", "a%c", "a*c", "a?c", "a[c", "a\\c", "a]c",
@@ -75,13 +77,13 @@ class LikeTests {
 				// an escape character at the end has no meaning
 				String pattern = text(random).replaceFirst("(?<!\\\\)((?:\\\\\\\\)*)\\\\$", "$1");
 				List<String> expected = words.stream().filter((word) -> matches(word, pattern)).toList();
-				String query = "select text from Word where text like %s escape '\\'";
+				String query = "select text from Word where text like %s escape '\\'" + BY_CODE_POINTS;
 				assertThat(session.createSelectionQuery(query.formatted(":p"), String.class)
 					.setParameter("p", pattern)
-					.list()).as(pattern).containsExactlyInAnyOrderElementsOf(expected);
+					.list()).as(pattern).isEqualTo(expected);
 				assertThat(session.createSelectionQuery(query.formatted("'" + pattern + "'"), String.class).list())
 					.as(pattern)
-					.containsExactlyInAnyOrderElementsOf(expected);
+					.isEqualTo(expected);
 			}
 		});
 	}
@@ -125,12 +127,12 @@ class LikeTests {
 		SessionFactory factory = database.build("create", Map.of(), Word.class);
 		factory.inTransaction((session) -> WORDS.forEach((word) -> session.persist(new Word(word))));
 		return factory.fromSession((session) -> {
-			SelectionQuery<String> query = session.createSelectionQuery("select text from Word where " + predicate,
-					String.class);
+			SelectionQuery<String> query = session
+				.createSelectionQuery("select text from Word where " + predicate + BY_CODE_POINTS, String.class);
 			for (String parameter : parameters) {
 				query.setParameter("p", parameter, String.class);
 			}
-			return query.list().stream().sorted().toList();
+			return query.list();
 		});
 	}
 
