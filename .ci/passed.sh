@@ -23,7 +23,7 @@ files_in() {
 # Reads the files of the work tree for hash_of.
 read_files() {
 	local before=${tree:-}
-	tree=$(work_tree)
+	tree=$(work_tree) || return
 	[ "$tree" != "$before" ] || return 0
 	read_pages
 	files=$(files_in "$tree")
@@ -56,9 +56,10 @@ was_chosen() {
 	compgen -G "$passed/$1-????????????????" >/dev/null
 }
 
-# remember JOB HASH: unless a file was edited while the job ran, so that it is not known what has passed
+# remember JOB HASH: unless a file was edited while the job ran, so that it is not known what has passed.
+# Git also fails if a file of another job vanishes while it reads the work tree. This job has passed all the same.
 remember() {
-	read_files
+	read_files || return 0
 	[ "$(hash_of "$1")" = "$2" ] || return 0
 	date -u '+%F %R UTC' >"$passed/$1-$2"
 }

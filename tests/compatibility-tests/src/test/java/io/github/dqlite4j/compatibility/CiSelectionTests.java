@@ -101,6 +101,21 @@ class CiSelectionTests {
 				""")).containsExactly("tool");
 	}
 
+	@Test
+	void jobPassesAlthoughGitCannotReadTheWorkTreeAtItsEnd() throws Exception {
+		assertThat(
+				run("""
+						rm "$HOME"/.cache/dqlite4j/passed/tool-*
+						mkdir -p ../failing
+						printf '#!/bin/sh\\n[ "$1" = add ] && [ -d target/jobs ] && exit 128\\nexec %s "$@"' "$(command -v git)" >../failing/git
+						chmod +x ../failing/git
+						rm -rf target
+						PATH=$PWD/../failing:$PATH bash .ci/run >../unread.log 2>&1 || echo status $?
+						list
+						"""))
+			.containsExactly("tool");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "list --all", "write new.txt; commit; list",
 			"write modules/new/src/main/A.java; commit; list", "write pom.xml; commit; list",
