@@ -14,7 +14,7 @@ libuv_for_linux="async core dl epoll fs getaddrinfo getnameinfo linux-core linux
 # Prints the directory of the cache for $platform.
 cached_libraries() {
 	echo "$cache/libraries-$platform-$({
-		cat "$here/libraries.sh" "$here"/libuv-edits/* "$here"/sqlite-edits/* "$own_code"/rows/btree_*
+		cat "$here/libraries.sh" "$here"/libuv-edits/* "$here"/sqlite-edits/* "$own_code"/rows/btree_* "$own_code"/planner/*
 		compiler_flags
 		"$platform-cc" --version
 		for part in sqlite3 libuv1 lz4; do
@@ -35,8 +35,8 @@ unpack_libraries() {
 	(cd "$work/sqlite3" && CC="$own-cc" CC_FOR_BUILD="$own-cc" ./configure --disable-tcl --disable-readline --update-limit &&
 		make sqlite3.c) >"$work/sqlite3.log" 2>&1 ||
 		fail "The source of SQLite could not be prepared:$(printf '\n' && tail -n 20 "$work/sqlite3.log")"
-	cp "$own_code"/rows/btree_* "$work/sqlite3"
-	echo '#include "btree_rows_impl.h"' >>"$work/sqlite3/sqlite3.c"
+	cp "$own_code"/rows/btree_* "$own_code"/planner/* "$work/sqlite3"
+	printf '#include "%s"\n' btree_rows_impl.h planner_impl.h >>"$work/sqlite3/sqlite3.c"
 	mkdir "$work/headers"
 	cp -R "$work/sqlite3/sqlite3.h" "$work"/libuv1/include/* "$work"/lz4/lib/*.h "$work/headers"
 }

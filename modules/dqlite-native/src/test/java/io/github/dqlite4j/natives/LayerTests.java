@@ -34,13 +34,14 @@ class LayerTests {
 		assertThat(filesIn(ROOT)).isNotEmpty()
 			.allSatisfy((file) -> assertThat(ROOT.relativize(file).getParent()).as("the folder of %s", file)
 				.asString()
-				.matches("base|functions|rows|storage|hooks[/\\\\]\\w+"));
+				.matches("base|functions|planner|rows|storage|hooks[/\\\\]\\w+"));
 	}
 
 	@ParameterizedTest
 	@CsvSource(delimiter = ';', textBlock = """
 			base;      src/lib/queue.h|sqlite3.h|uv.h|lz4frame.h
 			functions; sqlite3.h
+			planner;   sqlite3.h
 			rows;      base/assertions.h|sqlite3.h
 			storage;   base/\\w+.h|src/lib/queue.h|sqlite3.h|uv.h|lz4frame.h|xxhash.h
 			""")

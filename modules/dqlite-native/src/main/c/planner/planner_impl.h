@@ -1,0 +1,15 @@
+#ifndef DQLITE4J_PLANNER_IMPL_H
+#define DQLITE4J_PLANNER_IMPL_H
+
+/* The hooks of our edits of the planner. This file becomes a part of SQLite's amalgamation, after all of SQLite. */
+
+/* LIMIT */
+
+/* Hashes */
+
+/* Statistics */
+
+/* The switch for tests */
+#include "planner_edits_impl.h"
+
+#endif
