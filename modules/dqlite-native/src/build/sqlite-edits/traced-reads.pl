@@ -88,4 +88,5 @@ C
 change 'src/vdbe.c', qr/^(?=  \(\*pCtx->pFunc->xSFunc\)\(pCtx, pCtx->argc, pCtx->argv\);)/m,
 	"  if( db->pPendingTraces && (pOp->p5 & OPFLAG_UNSEEN) ) traceTryOtherSums(db, pCtx);\n";
 change 'src/insert.c', qr/pDb->pSchema->pSeqTab, OP_OpenRead\);\n\K/, "    sqlite3VdbeChangeP5(v, OPFLAG_BULKCSR);\n";
+change 'src/vdbe.c', qr/pOp->opcode==OP_OpenWrite \|\| pOp->p5==0\K/, ' || pOp->p5==OPFLAG_BULKCSR';
 1;
