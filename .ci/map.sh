@@ -65,7 +65,7 @@ map_source() {
 		transactions | client) affected+=' integration integration-sql development-node alone r2dbc spring autoconfigure chaos upgrade' ;;
 		engine)
 			affected+=' integration integration-engine integration-sql alone node chaos upgrade'
-			affected+=' engine-units engine-suite sanitized-tests sanitized-chaos statements musl old-glibc'
+			affected+=' engine-units engine-suite sqlite-suite sanitized-tests sanitized-chaos statements musl old-glibc'
 			;;
 		node) affected+=' integration integration-engine chaos upgrade tool s3' ;;
 		development-node) affected+=' integration compatibility-tests' ;;
@@ -108,8 +108,9 @@ map_test() {
 		*/OtherLibcCheck.java) affected+=' musl old-glibc' ;;
 		*/Archive*Tests.java) affected+=' s3' ;;
 		modules/dqlite-native/src/test/suite/*) affected=engine-suite ;;
+		modules/dqlite-native/src/test/sqlite-suite/*) affected=sqlite-suite ;;
 		modules/dqlite-native/src/test/c/*) affected=engine-units ;;
-		modules/dqlite-native/src/test/own-work.sh) affected='engine-units engine-suite unedited-engine' ;;
+		modules/dqlite-native/src/test/own-work.sh) affected='engine-units engine-suite sqlite-suite unedited-engine' ;;
 		tests/oracle/*) affected+=' postgresql' ;;
 		sample-app/*) affected+=' browser alerts' ;;
 	esac

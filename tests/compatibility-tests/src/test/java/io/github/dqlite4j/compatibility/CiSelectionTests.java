@@ -59,7 +59,7 @@ class CiSelectionTests {
 							build/{jobs,local-repository,test-change,test-times}.sh "$OLDPWD/project")
 						cd project
 						stub build/{sample-check,tutorial-check,previous-release,with-s3,with-libc}.sh \\
-							modules/dqlite-native/src/{build/build-engine,test/c/run-tests,test/unedited/build-server}.sh
+							modules/dqlite-native/src/{build/build-engine,test/c/run-tests,test/sqlite-suite/run-suite,test/unedited/build-server}.sh
 						write modules/dqlite-tool/src/test/java/PageTests.java '"docs/tool.md" "deploy"'
 						for module in $(cd "$PROJECT" && grep -rl '@Tag("slow")' {.,modules,tests}/*/src/test | sed 's|/src/.*||' | uniq); do
 							write "$module/src/test/java/SlowTests.java" '@Tag("slow")'
