@@ -48,7 +48,7 @@
 			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-test-support</artifactId>
 		</dependency>
-		<!-- for the application of -Ppostgresql; the other benchmarks run without Spring -->
+		<!-- for the applications of -Ppostgresql and -Pwide; the other benchmarks run without Spring -->
 		<dependency>
 			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-spring-boot-starter</artifactId>
@@ -330,8 +330,8 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Preactive: R2DBC beside JDBC, on dqlite and on PostgreSQL -->
-			<id>reactive</id>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pwide: many kinds of an application's work, beside PostgreSQL -->
+			<id>wide</id>
 			<dependencies>
 				<dependency>
 					<groupId>org.postgresql</groupId>
@@ -351,14 +351,16 @@
 						<artifactId>exec-maven-plugin</artifactId>
 						<executions>
 							<execution>
-								<id>run-reactive-comparison</id>
+								<id>run-wide-benchmark</id>
 								<phase>verify</phase>
 								<goals>
 									<goal>exec</goal>
 								</goals>
 								<configuration>
 									<executable>java</executable>
-									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.ReactiveComparison ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
+									<!-- the only scope with both Spring and the drivers -->
+									<classpathScope>test</classpathScope>
+									<commandlineArgs>-Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 --enable-native-access=ALL-UNNAMED ${comparison.jvm} -cp %classpath io.github.dqlite4j.benchmarks.wide.WideBenchmark --postgresql ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>
@@ -550,38 +552,6 @@
 								<configuration>
 									<executable>java</executable>
 									<commandlineArgs>-Xmx64m -cp %classpath io.github.dqlite4j.benchmarks.StreamingCheck ${streaming.rows}</commandlineArgs>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pqueries: the queries of everyday reports, beside PostgreSQL -->
-			<id>queries</id>
-			<dependencies>
-				<dependency>
-					<groupId>org.postgresql</groupId>
-					<artifactId>postgresql</artifactId>
-					<scope>runtime</scope>
-				</dependency>
-			</dependencies>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.codehaus.mojo</groupId>
-						<artifactId>exec-maven-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>run-query-comparison</id>
-								<phase>verify</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>java</executable>
-									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.QueryComparison --postgresql ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>

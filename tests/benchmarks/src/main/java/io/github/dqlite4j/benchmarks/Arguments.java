@@ -11,7 +11,7 @@ import java.util.function.Function;
 /**
  * A command line of options with one value each.
  */
-final class Arguments {
+public final class Arguments {
 
 	private final Map<String, List<String>> values = new HashMap<>();
 
@@ -21,7 +21,7 @@ final class Arguments {
 	 * @param words the command line
 	 * @throws IllegalArgumentException if an option is unknown or has no value
 	 */
-	Arguments(String usage, List<String> words) {
+	public Arguments(String usage, List<String> words) {
 		for (int i = 0; i < words.size(); i += 2) {
 			String option = words.get(i);
 			if (!option.startsWith("--") || !usage.contains("\n  " + option + " ")) {
@@ -38,7 +38,7 @@ final class Arguments {
 	 * Read the options of a program. If they are invalid, print the help text and exit
 	 * with status 2.
 	 */
-	static <T> T parseOrExit(String usage, List<String> words, Function<Arguments, T> parser) {
+	public static <T> T parseOrExit(String usage, List<String> words, Function<Arguments, T> parser) {
 		try {
 			return parser.apply(new Arguments(usage, words));
 		}
@@ -54,14 +54,14 @@ final class Arguments {
 	/**
 	 * Return the entries of an option, which are separated by commas or repeat it.
 	 */
-	List<String> list(String option, String fallback) {
+	public List<String> list(String option, String fallback) {
 		return List.of(String.join(",", this.values.getOrDefault(option, List.of(fallback))).split(",", -1));
 	}
 
 	/**
 	 * Return the entries of an option, each of which must be one of the given.
 	 */
-	List<String> choices(String option, String fallback, List<String> known) {
+	public List<String> choices(String option, String fallback, List<String> known) {
 		List<String> entries = list(option, fallback);
 		for (String entry : entries) {
 			if (!known.contains(entry)) {
@@ -81,7 +81,10 @@ final class Arguments {
 			.toList();
 	}
 
-	double positive(String option, double fallback) {
+	/**
+	 * Return the value of an option, which must be a number above 0.
+	 */
+	public double positive(String option, double fallback) {
 		return Double.parseDouble(matching(option, last(option, Double.toString(fallback)),
 				"(?=.*[1-9])\\d{1,6}(\\.\\d+)?", "a number above 0"));
 	}
@@ -103,7 +106,10 @@ final class Arguments {
 		return settings;
 	}
 
-	String last(String option, String fallback) {
+	/**
+	 * Return the value of an option; the last, if it is repeated.
+	 */
+	public String last(String option, String fallback) {
 		List<String> given = this.values.getOrDefault(option, List.of(fallback));
 		return given.get(given.size() - 1);
 	}
@@ -115,7 +121,10 @@ final class Arguments {
 		return value;
 	}
 
-	static IllegalArgumentException invalid(String option, Object value, String expected) {
+	/**
+	 * Return the exception for a value that an option does not take.
+	 */
+	public static IllegalArgumentException invalid(String option, Object value, String expected) {
 		return new IllegalArgumentException(option + " " + value + " is not valid: use " + expected + ".");
 	}
 

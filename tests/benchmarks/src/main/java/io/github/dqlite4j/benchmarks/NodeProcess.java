@@ -162,7 +162,7 @@ final class NodeProcess implements AutoCloseable {
 	}
 
 	private ChildProcess launch() throws IOException {
-		List<String> command = ChildProcess.java(DqliteNodeMain.class);
+		List<String> command = ChildProcess.java(DqliteNodeMain.class, "--enable-native-access=ALL-UNNAMED");
 		command.addAll(0, this.wrapper);
 		command.addAll(this.arguments);
 		return new ChildProcess(command);
