@@ -39,9 +39,9 @@ class LayerTests {
 	/**
 	 * The packages inside the translation, from the lowest to the highest.
 	 */
-	private static final List<String> RULES = List.of("backend", "model", "dialect", "access", "numbers", "verbatim",
-			"time", "text", "casts", "arithmetic", "arrays", "json", "spellings", "comparisons", "indexes", "checks",
-			"calls", "queries", "stored", "writes", "statements", "ddl");
+	private static final List<String> RULES = List.of("backend", "model", "dialect", "rewrites", "access", "numbers",
+			"verbatim", "time", "text", "casts", "arithmetic", "arrays", "json", "spellings", "comparisons", "indexes",
+			"checks", "calls", "queries", "stored", "writes", "statements", "ddl");
 
 	/**
 	 * All packages, from the lowest to the highest.

@@ -42,6 +42,7 @@ import io.github.dqlite4j.jdbc.internal.dispatch.GeneratedKeys;
 import io.github.dqlite4j.jdbc.internal.dispatch.HookedStatements;
 import io.github.dqlite4j.jdbc.internal.dispatch.PendingWrites;
 import io.github.dqlite4j.jdbc.internal.dispatch.Preview;
+import io.github.dqlite4j.jdbc.internal.dispatch.RewriteSwitch;
 import io.github.dqlite4j.jdbc.internal.dispatch.Runner;
 import io.github.dqlite4j.jdbc.internal.execution.Action;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
@@ -257,13 +258,17 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	@Override
 	public <T> T unwrap(Class<T> type) throws SQLException {
+		if (type == RewriteSwitch.class) {
+			return type.cast(this.runner.rewriteSwitch());
+		}
 		return (this.hooked != null && !type.isInstance(this) && isWrapperFor(type))
 				? type.cast(this.hooked.hook().api()) : DqliteWrapper.super.unwrap(type);
 	}
 
 	@Override
 	public boolean isWrapperFor(Class<?> type) {
-		return type.isInstance(this) || this.hooked != null && type.isInstance(this.hooked.hook().api());
+		return type.isInstance(this) || type == RewriteSwitch.class
+				|| this.hooked != null && type.isInstance(this.hooked.hook().api());
 	}
 
 	StatementExecutor executor() {

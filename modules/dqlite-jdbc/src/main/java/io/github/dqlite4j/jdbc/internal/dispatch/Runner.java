@@ -122,6 +122,13 @@ public final class Runner {
 		this.errors.run(statement, hooked, () -> this.executor.execute(statement, Parameters.NONE, Deadline.NEVER));
 	}
 
+	/**
+	 * Return what lets a test leave out rewrites.
+	 */
+	public RewriteSwitch rewriteSwitch() {
+		return this.translations;
+	}
+
 	Translations translations() {
 		return this.translations;
 	}

@@ -30,11 +30,13 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.transaction.RowLocks;
 import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
+import io.github.dqlite4j.jdbc.internal.translation.Rewriting;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.EarlierCtes;
+import io.github.dqlite4j.jdbc.internal.translation.rewrites.Rewrite;
 import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -44,7 +46,7 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
  * Translates the statements of one connection, and keeps the results until the schema
  * changes.
  */
-final class Translations {
+final class Translations implements RewriteSwitch {
 
 	private static final int MAX_CACHED = 500;
 
@@ -54,6 +56,12 @@ final class Translations {
 	 * The most translations of one text for different types of parameters.
 	 */
 	private static final int MAX_VARIANTS = 4;
+
+	/**
+	 * The most translations of one text that have premises, such as which optional
+	 * filters are given. Further combinations share a translation that has none.
+	 */
+	private static final int MAX_WITH_PREMISES = 32;
 
 	private static final int ATTEMPTS_WITHOUT_PAUSE = 2;
 
@@ -70,6 +78,15 @@ final class Translations {
 	private final SchemaScope schemas;
 
 	private List<String> path = List.of();
+
+	/**
+	 * How many translations the cache has, of all texts.
+	 */
+	private int cached;
+
+	private Rewriting rewriting = Rewriting.ALL;
+
+	private Set<Rewrite> lastRewrites = Set.of();
 
 	private long generation;
 
@@ -185,6 +202,18 @@ final class Translations {
 	 */
 	void forget() {
 		this.cache.clear();
+		this.cached = 0;
+	}
+
+	@Override
+	public void leaveOut(Set<Rewrite> passes) {
+		this.rewriting = new Rewriting(Set.copyOf(passes), true);
+		forget();
+	}
+
+	@Override
+	public Set<Rewrite> lastRewrites() {
+		return this.lastRewrites;
 	}
 
 	@Nullable Table knownTable(String name) {
@@ -213,6 +242,10 @@ final class Translations {
 			Translated translated = null;
 			try {
 				translated = translation.run();
+				// a result may ask the catalog for its types
+				if (statement.kind() != StatementKind.CATALOG_QUERY) {
+					this.lastRewrites = translated.translation().rewrites();
+				}
 				return execution.run(translated);
 			}
 			catch (SQLException ex) {
@@ -233,7 +266,7 @@ final class Translations {
 	 * @throws SQLException if it has no right answer, or the schema can't be read
 	 */
 	Translated of(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline) throws SQLException {
-		return of(statement, arguments, true, deadline);
+		return of(statement, arguments, true, true, deadline);
 	}
 
 	/**
@@ -241,19 +274,27 @@ final class Translations {
 	 * so the search path does not apply.
 	 */
 	Translation ofWrittenTable(SqlStatement query, Deadline deadline) throws SQLException {
-		return of(query, Call.NO_ARGUMENTS, false, deadline).translation();
+		return of(query, Call.NO_ARGUMENTS, false, true, deadline).translation();
 	}
 
+	/**
+	 * Find or make a translation.
+	 * @param hasValues whether the arguments are those of an execution, and do not just
+	 * fill the places
+	 */
 	private Translated of(SqlStatement statement, @Nullable Object[] arguments, boolean checksSchemas,
-			Deadline deadline) throws SQLException {
+			boolean hasValues, Deadline deadline) throws SQLException {
 		if (!Translator.concerns(statement)) {
 			return new Translated(Translation.none(statement, arguments.length), statement, false, -1);
 		}
 		refresh(deadline);
 		List<Translated> variants = this.cache.getOrDefault(statement.sql(), List.of());
+		boolean byValues = hasValues && !hasAllPremises(variants);
 		for (int i = 0; i < variants.size(); i++) {
 			Translated known = variants.get(i);
-			if ((known.original() == statement || known.original().equals(statement))
+			boolean suits = known.translation().hasPremises() ? hasValues
+					: !byValues || !known.translation().missedValues();
+			if (suits && (known.original() == statement || known.original().equals(statement))
 					&& known.translation().fits(arguments)) {
 				return known;
 			}
@@ -262,7 +303,7 @@ final class Translations {
 			checkKnownSchemas(statement, deadline);
 		}
 		try {
-			Translated translated = translate(statement, arguments, variants, deadline);
+			Translated translated = translate(statement, arguments, byValues, variants, deadline);
 			if (this.generation == this.tables.generation() && hasSameFunctions()) {
 				return translated;
 			}
@@ -273,7 +314,7 @@ final class Translations {
 			}
 		}
 		// another table may have been read from a newer schema than the first one
-		return of(statement, arguments, checksSchemas, deadline);
+		return of(statement, arguments, checksSchemas, hasValues, deadline);
 	}
 
 	private static boolean mayDependOnSchema(SQLException failure) {
@@ -287,7 +328,7 @@ final class Translations {
 	 */
 	Translated ofCurrentSchema(SqlStatement statement) throws SQLException {
 		this.tables.outdated();
-		return of(statement, new Object[statement.parameterCount()], Deadline.NEVER);
+		return of(statement, new Object[statement.parameterCount()], true, false, Deadline.NEVER);
 	}
 
 	/**
@@ -305,7 +346,7 @@ final class Translations {
 		this.tables.check(deadline);
 		if (this.generation != this.tables.generation() || !hasSameFunctions()
 				|| !this.path.equals(this.schemas.names())) {
-			this.cache.clear();
+			forget();
 			this.path = this.schemas.names();
 			this.generation = this.tables.generation();
 			this.functions = this.sessions.hasFunctions();
@@ -329,7 +370,7 @@ final class Translations {
 	private Translator translator(Catalog catalog, SqlStatement statement, Deadline deadline) throws SQLException {
 		Translator translator = translator(catalog);
 		return (this.forms && Translator.isStored(statement) && !this.executor.allHaveForms(deadline))
-				? new Translator(catalog, translator.target().withForms(false)) : translator;
+				? new Translator(catalog, translator.target().withForms(false), this.rewriting) : translator;
 	}
 
 	private Translator translator(Catalog catalog) {
@@ -337,28 +378,51 @@ final class Translations {
 				Target.ofStatements(this.functions)
 					.withForms(this.forms)
 					.withRowLocks(this.rowLocks)
-					.withUnicodeOrder(this.sessions.cluster().options().unicodeOrder()));
+					.withUnicodeOrder(this.sessions.cluster().options().unicodeOrder()),
+				this.rewriting);
 	}
 
-	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,
-			Deadline deadline) throws SQLException {
+	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, boolean byValues,
+			List<Translated> earlier, Deadline deadline) throws SQLException {
 		Reading catalog = new Reading(this.tables, deadline);
 		SqlStatement answered = this.schemas.withCatalog(statement, deadline);
+		Translator translator = translator(catalog, answered, deadline);
 		Translation translation = this.schemas.dateStyle()
-			.translate(translator(catalog, answered, deadline), answered, arguments,
-					earlier.isEmpty() ? null : earlier.get(0).translation());
+			.translate(
+					byValues ? translator
+							: new Translator(catalog, translator.target(), this.rewriting.withoutValues()),
+					answered, arguments, earlier.isEmpty() ? null : earlier.get(0).translation());
 		warnOfDefinitions(statement, catalog.found, deadline);
 		Translated translated = accept(translation, statement,
 				(catalog.used && this.functions) ? (int) this.tables.version() : -1);
 		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
 				&& arguments.length == statement.parameterCount() && answered == statement && catalog.cacheable) {
-			if (this.cache.size() >= MAX_CACHED) {
-				this.cache.clear();
-			}
-			this.cache.put(statement.sql(),
-					Stream.concat(Stream.of(translated), earlier.stream()).limit(MAX_VARIANTS).toList());
+			keep(translated, earlier);
 		}
 		return translated;
+	}
+
+	/**
+	 * Cache a translation. Those with premises come first, because the others would also
+	 * fit their values.
+	 */
+	private void keep(Translated translated, List<Translated> earlier) {
+		if (this.cache.size() >= MAX_CACHED || this.cached >= MAX_CACHED * MAX_VARIANTS) {
+			forget();
+		}
+		List<Translated> all = Stream.concat(Stream.of(translated), earlier.stream()).toList();
+		List<Translated> kept = Stream.concat(withPremises(all, true), withPremises(all, false).limit(MAX_VARIANTS))
+			.toList();
+		List<Translated> replaced = this.cache.put(translated.original().sql(), kept);
+		this.cached += kept.size() - ((replaced != null) ? replaced.size() : 0);
+	}
+
+	private static boolean hasAllPremises(List<Translated> variants) {
+		return variants.size() >= MAX_WITH_PREMISES && variants.get(MAX_WITH_PREMISES - 1).translation().hasPremises();
+	}
+
+	private static Stream<Translated> withPremises(List<Translated> variants, boolean wanted) {
+		return variants.stream().filter((variant) -> variant.translation().hasPremises() == wanted);
 	}
 
 	private void warnOfDefinitions(SqlStatement statement, Set<Table> used, Deadline deadline) throws SQLException {

@@ -3,7 +3,9 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,9 @@ import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Slots;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
+import io.github.dqlite4j.jdbc.internal.translation.rewrites.Premise;
+import io.github.dqlite4j.jdbc.internal.translation.rewrites.Premises;
+import io.github.dqlite4j.jdbc.internal.translation.rewrites.Rewrite;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.KeyLookups;
 import io.github.dqlite4j.jdbc.internal.translation.statements.CreateTableAs;
 import io.github.dqlite4j.jdbc.internal.translation.statements.ResultColumn;
@@ -67,6 +72,17 @@ public final class Translation {
 	 */
 	private final TimeRule timeRule;
 
+	private Set<Rewrite> rewrites = Set.of();
+
+	private List<Premise> premises = List.of();
+
+	private boolean missedValues;
+
+	/**
+	 * The parameters that a rewrite has dropped, and whose values can still be refused.
+	 */
+	private List<Slot> unsent = List.of();
+
 	Translation(SqlStatement statement, List<Slot> slots, List<ResultColumn> results, Context context,
 			@Nullable CreateTableAs copy, @Nullable KeyLookups keyLookups) throws SQLException {
 		this.statement = statement;
@@ -103,6 +119,84 @@ public final class Translation {
 		this.converted = List.of();
 		this.timeRules = List.of();
 		this.timeRule = TimeRule.NONE;
+	}
+
+	/**
+	 * Combine the SQL of a rewritten statement with the results of the written one. Both
+	 * were translated with the same {@code Arguments}, which thus know what either has
+	 * asked about the values.
+	 */
+	private Translation(Translation written, Translation rewritten) {
+		this.statement = rewritten.statement;
+		this.slots = rewritten.slots;
+		this.usesClock = rewritten.usesClock;
+		this.results = written.results;
+		this.kinds = rewritten.kinds;
+		this.zone = (rewritten.zone != null) ? rewritten.zone : written.zone;
+		this.generation = rewritten.generation;
+		this.doubt = null;
+		this.copy = null;
+		this.keyLookups = rewritten.keyLookups;
+		this.assumptions = rewritten.assumptions;
+		this.converted = written.converted;
+		this.timeRules = written.timeRules;
+		this.timeRule = written.timeRule;
+	}
+
+	/**
+	 * Return a translation that sends the SQL of a rewritten statement. It is this one if
+	 * the other has a doubt, or would lock or read its results in another way.
+	 * @param dropped the numbers of the parameters that have lost a use
+	 */
+	Translation sentAs(Translation rewritten, Set<Rewrite> passes, Set<Integer> dropped) {
+		boolean alike = rewritten.doubt == null && rewritten.timeRule == this.timeRule
+				&& rewritten.statement.traits().equals(this.statement.traits())
+				&& rewritten.results.size() == this.results.size()
+				&& (!this.results.isEmpty() || this.statement.kind().countsRows())
+				&& IntStream.range(0, this.results.size())
+					.allMatch((i) -> this.results.get(i).isReadLike(rewritten.results.get(i)));
+		if (!alike) {
+			return this;
+		}
+		Translation combined = new Translation(this, rewritten);
+		combined.rewrites = passes;
+		combined.unsent = Arrays.stream(this.slots)
+			.filter((slot) -> slot.conversion() != null && dropped.contains(slot.source()))
+			.toList();
+		return combined;
+	}
+
+	/**
+	 * Restrict a new translation to the values for which some premises hold.
+	 * @return this translation
+	 */
+	Translation under(Premises asked) {
+		this.premises = asked.all();
+		this.missedValues = asked.missedValues();
+		return this;
+	}
+
+	/**
+	 * Return the passes that have changed the statement.
+	 */
+	public Set<Rewrite> rewrites() {
+		return this.rewrites;
+	}
+
+	/**
+	 * Return whether a pass has looked at the values of parameters, so that other values
+	 * of the same types may need another translation.
+	 */
+	public boolean hasPremises() {
+		return !this.premises.isEmpty();
+	}
+
+	/**
+	 * Return whether it was made {@linkplain Rewriting#withoutValues() without values}
+	 * that might have given a faster one.
+	 */
+	public boolean missedValues() {
+		return this.missedValues;
 	}
 
 	/**
@@ -241,6 +335,11 @@ public final class Translation {
 			// the next translation reports it
 			return false;
 		}
+		for (int i = 0; i < this.premises.size(); i++) {
+			if (!this.premises.get(i).holds(arguments)) {
+				return false;
+			}
+		}
 		for (int i = 0; i < this.kinds.length && i < arguments.length; i++) {
 			Kind kind = (this.kinds[i] != null && arguments[i] != null) ? TypedText.kindOf(arguments[i])
 					: this.kinds[i];
@@ -267,6 +366,9 @@ public final class Translation {
 	 */
 	public @Nullable Object[] bind(@Nullable Object[] given, Clock clock) throws SQLException {
 		@Nullable Object[] arguments = underTimeRules(ConvertedString.convert(this.converted, given));
+		for (int i = 0; i < this.unsent.size(); i++) {
+			this.unsent.get(i).value(arguments);
+		}
 		@Nullable Object[] values = new Object[this.slots.length];
 		for (int i = 0; this.usesClock && i < values.length; i++) {
 			if (isClock(this.slots[i])) {

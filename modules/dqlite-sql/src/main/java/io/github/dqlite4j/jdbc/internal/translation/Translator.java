@@ -37,6 +37,9 @@ import io.github.dqlite4j.jdbc.internal.translation.model.NamedLocks;
 import io.github.dqlite4j.jdbc.internal.translation.model.Scope;
 import io.github.dqlite4j.jdbc.internal.translation.queries.StatementEnvironment;
 import io.github.dqlite4j.jdbc.internal.translation.queries.UnmarkedViews;
+import io.github.dqlite4j.jdbc.internal.translation.rewrites.Draft;
+import io.github.dqlite4j.jdbc.internal.translation.rewrites.Premises;
+import io.github.dqlite4j.jdbc.internal.translation.rewrites.Rewrite;
 import io.github.dqlite4j.jdbc.internal.translation.statements.ResultColumn;
 import io.github.dqlite4j.jdbc.internal.translation.statements.StatementTranslator;
 import io.github.dqlite4j.jdbc.internal.translation.verbatim.VerbatimDecimals;
@@ -51,13 +54,21 @@ import io.github.dqlite4j.jdbc.sql.StatementKind;
  *
  * @param catalog the tables
  * @param target what the SQL is for
+ * @param rewriting which rewrites to make
  */
-public record Translator(Catalog catalog, Target target) {
+public record Translator(Catalog catalog, Target target, Rewriting rewriting) {
 
 	/**
 	 * The engine's limit.
 	 */
 	private static final int MAX_PARAMETERS = 250_000;
+
+	/**
+	 * Create a translator that makes all rewrites.
+	 */
+	public Translator(Catalog catalog, Target target) {
+		this(catalog, target, Rewriting.ALL);
+	}
 
 	/**
 	 * Return whether a kind of statement can have expressions to translate.
@@ -151,9 +162,63 @@ public record Translator(Catalog catalog, Target target) {
 		}
 		Context context = analyzed(parsed.tree(), statement.parameterCount(), arguments, earlier, List.of());
 		context.analysis().errorsOfViews().forEach(UnmarkedViews::warnOfError);
-		Splice text = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
+		Translation asWritten = translate(statement, parsed.sql(), parsed.tree(), context, clauses);
+		if (asWritten.doubt() != null || this.target.isInSchema() || this.catalog.earlierParts() != null
+				|| context.locks().hasAdvisoryLock()) {
+			return asWritten;
+		}
+		Premises premises = new Premises(this.rewriting.byValues()
+				? ConvertedString.convert(context.arguments().converted(), arguments) : new Object[0]);
+		Draft draft = new Draft(parsed.sql(), parsed.tree(), context, premises,
+				asWritten.statement().has(SqlStatement.Trait.LOCKS_ROWS));
+		return draft.isRewritable() ? rewritten(statement, draft, asWritten, clauses).under(premises) : asWritten;
+	}
+
+	/**
+	 * Run the passes, and translate their result. The statement was first translated as
+	 * it is written, so its errors, labels and types do not depend on them.
+	 */
+	private Translation rewritten(SqlStatement statement, Draft written, Translation asWritten, int clauses)
+			throws SQLException {
+		Draft draft = written;
+		Set<Rewrite> made = EnumSet.noneOf(Rewrite.class);
+		try {
+			for (Rewrite pass : Rewrite.values()) {
+				String sql = this.rewriting.leftOut().contains(pass) ? null : pass.apply(draft);
+				if (sql == null) {
+					continue;
+				}
+				Statement tree = StatementParser.parse(sql);
+				if (tree instanceof Statement.Unknown) {
+					return asWritten;
+				}
+				Context context = newContext(written.context().arguments());
+				context.analysis().add(tree, Namespace.empty());
+				draft = draft.next(sql, tree, context);
+				made.add(pass);
+			}
+			return made.isEmpty() ? asWritten
+					: asWritten.sentAs(translate(statement, draft.sql(), draft.tree(), draft.context(), clauses), made,
+							draft.parametersDroppedFrom(written));
+		}
+		catch (SQLException ex) {
+			// the result may exceed a limit, or have a form that the rules refuse
+			if (VerbatimDecimals.isNotUnderstood(ex) || String.valueOf(ex.getSQLState()).startsWith("22")) {
+				return asWritten;
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * Translate an analyzed tree.
+	 * @param sql the text of the tree
+	 */
+	private Translation translate(SqlStatement statement, String sql, Statement tree, Context context, int clauses)
+			throws SQLException {
+		Splice text = new Splice(new Place(sql, 0, sql.length()));
 		StatementTranslator translator = new StatementTranslator(context, text, new Scope());
-		List<ResultColumn> types = translator.translate(parsed.tree());
+		List<ResultColumn> types = translator.translate(tree);
 		List<Slot> slots = new ArrayList<>();
 		String translated = Placeholders.renumbered(text.text(), context.slots().all(), slots);
 		Intervals.requireNoneLeft(translated);
@@ -171,7 +236,7 @@ public record Translator(Catalog catalog, Target target) {
 		}
 		Duration wait = statement.lockTimeout();
 		if (traits.contains(SqlStatement.Trait.LOCKS_ROWS)
-				&& namesLocks(statement.withSql(parsed.sql()), context.locks(), clauses)) {
+				&& namesLocks(statement.withSql(sql), context.locks(), clauses)) {
 			traits.add(SqlStatement.Trait.NAMES_LOCKS);
 			// that has become NOWAIT, which still waits for its turn
 			wait = Duration.ZERO.equals(wait) ? null : wait;
@@ -189,12 +254,15 @@ public record Translator(Catalog catalog, Target target) {
 	private Context analyzed(Statement tree, int count, @Nullable Object[] arguments, @Nullable Translation earlier,
 			List<ConvertedString> strings) throws SQLException {
 		@Nullable Object[] values = ConvertedString.convert(strings, arguments);
-		Context context = StatementEnvironment.newContext(new UnmarkedViews(this.catalog, this.target), this.target,
-				new Arguments(Translation.kinds(count, values, earlier), values, strings));
+		Context context = newContext(new Arguments(Translation.kinds(count, values, earlier), values, strings));
 		context.analysis().add(tree, Namespace.empty());
 		List<ConvertedString> found = context.analysis().types().convertedStrings();
 		return strings.containsAll(found) ? context
 				: analyzed(tree, count, arguments, earlier, Stream.concat(strings.stream(), found.stream()).toList());
+	}
+
+	private Context newContext(Arguments arguments) {
+		return StatementEnvironment.newContext(new UnmarkedViews(this.catalog, this.target), this.target, arguments);
 	}
 
 	/**

@@ -23,6 +23,14 @@ public record ResultColumn(@Nullable SqlType type, boolean time, boolean local, 
 		String name, @Nullable String label, ResultType values, TimeRule timeRule) {
 
 	/**
+	 * Return whether another column gives the application the same label and values.
+	 */
+	public boolean isReadLike(ResultColumn other) {
+		return equals(new ResultColumn(other.type, other.time, other.local, other.interval, other.jsonb,
+				(this.label != null) ? this.name : other.name, other.label, other.values, other.timeRule));
+	}
+
+	/**
 	 * Return its label. The engine may have other capitals, or a number behind a repeated
 	 * name, as in {@code id:1}. Any other name stays: an engine that does not check the
 	 * version of the schema may have given a {@code *} newer columns.

@@ -1,0 +1,39 @@
+package io.github.dqlite4j.jdbc.internal.translation.rewrites;
+
+import java.sql.SQLException;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The passes, in the order in which they run. Each sees the result of those before it.
+ */
+public enum Rewrite {
+
+	/** See {@link OptionalFilters}. */
+	OPTIONAL_FILTERS,
+
+	/** See {@link KeysetBounds}. */
+	KEYSET_BOUNDS,
+
+	/** See {@link GroupByKey}. */
+	GROUP_BY_KEY,
+
+	/** See {@link CountedRows}. */
+	COUNTED_ROWS;
+
+	/**
+	 * Return the text of a statement after this pass, or {@code null} if it has nothing
+	 * to change.
+	 */
+	public @Nullable String apply(Draft draft) throws SQLException {
+		Edits edits = new Edits(draft);
+		switch (this) {
+			case OPTIONAL_FILTERS -> new OptionalFilters(draft, edits).apply();
+			case KEYSET_BOUNDS -> new KeysetBounds(draft, edits).apply();
+			case GROUP_BY_KEY -> new GroupByKey(draft, edits).apply();
+			case COUNTED_ROWS -> new CountedRows(draft, edits).apply();
+		}
+		return edits.result();
+	}
+
+}
