@@ -24,6 +24,21 @@ bool rows_have_declared_type(sqlite3_stmt *stmt, int columns)
 	return false;
 }
 
+struct row_shape rows_shape(sqlite3_stmt *stmt)
+{
+	const int columns = sqlite3_column_count(stmt);
+	return (struct row_shape){
+		.compilations = sqlite3_stmt_status(stmt, SQLITE_STMTSTATUS_REPREPARE, 0),
+		.columns = columns,
+		.declared = rows_have_declared_type(stmt, columns),
+	};
+}
+
+bool rows_shape_is_outdated(sqlite3_stmt *stmt, const struct row_shape *shape)
+{
+	return sqlite3_stmt_status(stmt, SQLITE_STMTSTATUS_REPREPARE, 0) != shape->compilations;
+}
+
 /* A text is its bytes and a zero. A BLOB is a word with its length, and its bytes. Any other value is one word. */
 static int append_value(struct buffer *buffer, sqlite3_value *value, int type)
 {

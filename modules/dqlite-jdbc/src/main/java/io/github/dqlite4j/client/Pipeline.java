@@ -124,18 +124,16 @@ final class Pipeline {
 	 * Run a BEGIN and a write that returns rows.
 	 */
 	RowStream write(String sql, boolean star, Parameters parameters) throws IOException, EngineException {
-		if (star) {
-			this.session.checkSchema(this.deadlines.get());
-		}
-		Request write = star ? Request.query(sql, parameters) : query(sql, parameters);
+		Request write = query(sql, star, parameters);
 		return this.session.stream(firstWrite(() -> afterBegin(write)), this.deadlines);
 	}
 
 	/**
 	 * Run a write that returns rows once its transaction has begun.
 	 */
-	RowStream writeAfter(String begin, String sql, Parameters parameters) throws IOException, EngineException {
-		Request write = query(sql, parameters);
+	RowStream writeAfter(String begin, String sql, boolean star, Parameters parameters)
+			throws IOException, EngineException {
+		Request write = query(sql, star, parameters);
 		return this.session.stream(firstWrite(() -> {
 			if (!this.session.isInTransaction()) {
 				this.session.begin(begin, this.deadlines.get());
@@ -144,7 +142,11 @@ final class Pipeline {
 		}), this.deadlines);
 	}
 
-	private Request query(String sql, Parameters parameters) throws IOException, EngineException {
+	private Request query(String sql, boolean star, Parameters parameters) throws IOException, EngineException {
+		if (star && !this.session.sendsCurrentNames()) {
+			this.session.checkSchema(this.deadlines.get());
+			return Request.query(sql, parameters);
+		}
 		int id = this.session.preparedStatements().prepareIfUsedAgain(sql, this.session, this.deadlines.get());
 		return (id >= 0) ? Request.query(id, parameters) : Request.query(sql, parameters);
 	}

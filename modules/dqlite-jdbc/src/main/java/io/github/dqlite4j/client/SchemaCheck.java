@@ -5,14 +5,13 @@ import java.util.regex.Pattern;
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
-import io.github.dqlite4j.protocol.Response;
 
 /**
  * Makes the engine check whether its copy of the schema is up to date. The engine only
  * notices that another session has changed the tables when it executes a statement, after
- * it has compiled it and sent the column names. A {@code *} then returns the old names
- * with the new values, and some valid statements are rejected. Executing any statement
- * that reads the schema avoids this for later statements.
+ * it has compiled it. So some valid statements are rejected, and in an older engine a
+ * {@code *} returns the old names with the new values. Executing any statement that reads
+ * the schema avoids this for later statements.
  * <p>
  * The check is prepared when a session is opened and sent in the same round trip as the
  * statement.
@@ -26,10 +25,15 @@ final class SchemaCheck {
 
 	private static final String SQL = ObjectQueries.RELOAD;
 
-	private static final Pattern OUTDATED_SCHEMA = Pattern.compile(
-			"table .+ has \\d+ columns but \\d+ values were "
-					+ "supplied|SELECTs to the left and right of [A-Z ]+ do not have the same number of result columns",
-			Pattern.DOTALL);
+	/**
+	 * SQLite's messages for a number or a name of columns that does not fit.
+	 */
+	private static final Pattern OUTDATED_SCHEMA = Pattern
+		.compile(String.join("|", "table .+ has \\d+ columns but \\d+ values were supplied",
+				"SELECTs to the left and right of [A-Z ]+ do not have the same number of result columns",
+				"table .+ has \\d+ values for \\d+ columns", "expected \\d+ columns for .+ but got \\d+",
+				"\\w+ (ORDER|GROUP) BY term (out of range|does not match).+", "cannot join using column .+",
+				"sub-select returns \\d+ columns - expected \\d+", "row value misused"), Pattern.DOTALL);
 
 	private SchemaCheck() {
 	}
@@ -53,8 +57,8 @@ final class SchemaCheck {
 	 * Return whether a statement may have failed to compile because of an outdated
 	 * schema. For a missing table or column, the engine checks the schema itself.
 	 */
-	static boolean mayBeOutdated(Response.Failure failure) {
-		return failure.code() == 1 && OUTDATED_SCHEMA.matcher(failure.message()).matches();
+	static boolean mayBeOutdated(long code, String message) {
+		return code == 1 && OUTDATED_SCHEMA.matcher(message).matches();
 	}
 
 }

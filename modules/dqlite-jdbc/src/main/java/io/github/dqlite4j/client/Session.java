@@ -396,7 +396,7 @@ public final class Session implements Closeable {
 		int id = this.statements.prepareIfUsedAgain(sql, this, deadline);
 		Request request = (id >= 0) ? Request.query(id, parameters) : Request.query(sql, parameters);
 		if (begins) {
-			return pipeline(deadlines).read(List.of(this.begin, request), 0);
+			return beginAndQuery(request, deadlines);
 		}
 		this.unread.settle(deadline);
 		Response response = this.connection.exchange(request, deadline);
@@ -408,24 +408,56 @@ public final class Session implements Closeable {
 		return stream(response, deadlines);
 	}
 
+	private RowStream beginAndQuery(Request query, Supplier<Deadline> deadlines) throws IOException, EngineException {
+		try {
+			return pipeline(deadlines).read(List.of(this.begin, query), 0);
+		}
+		catch (EngineException ex) {
+			if (!this.inTransaction || !SchemaCheck.mayBeOutdated(ex.code(), String.valueOf(ex.getMessage()))) {
+				throw ex;
+			}
+			return pipeline(deadlines).readWithSchemaCheck(null, query);
+		}
+	}
+
 	/**
-	 * Run a statement with {@code *}, whose column names depend on the schema. The engine
-	 * checks too late whether another session has changed the schema, so a
-	 * {@link SchemaCheck} is sent first: in the same round trip and snapshot for a query,
-	 * and before the statement for a write, which must not be executed if the check
-	 * fails.
+	 * Return whether a result has the columns of the schema under which its statement has
+	 * run. Older engines send the names before they notice a change of the schema.
+	 */
+	boolean sendsCurrentNames() {
+		return hasForms();
+	}
+
+	/**
+	 * Run a statement with {@code *}, whose columns depend on the schema. Unless the node
+	 * {@linkplain #sendsCurrentNames notices a change in time}, it is never prepared, and
+	 * a {@link SchemaCheck} is sent first. For a write that takes a round trip, because
+	 * it must not be executed if the check fails.
 	 * @param writes whether the statement writes, as with {@code RETURNING *}
 	 * @see #query
 	 */
 	public RowStream queryWithStar(String sql, boolean writes, Parameters parameters, Supplier<Deadline> deadlines)
 			throws IOException, EngineException {
-		Request query = Request.query(sql, parameters);
-		if (writes) {
-			Deadline deadline = deadlines.get();
-			checkSchema(deadline);
-			return stream(exchange(query, deadline), deadlines);
+		if (sendsCurrentNames()) {
+			return query(sql, parameters, deadlines);
 		}
-		return pipeline(deadlines).readWithSchemaCheck(takeBegin() ? this.begin : null, query);
+		if (!writes) {
+			return queryAfterSchemaCheck(sql, parameters, deadlines);
+		}
+		Deadline deadline = deadlines.get();
+		checkSchema(deadline);
+		return stream(exchange(Request.query(sql, parameters), deadline), deadlines);
+	}
+
+	/**
+	 * Run a query that is compiled for the current schema, and never prepared. A
+	 * {@link SchemaCheck} is sent first, in the same round trip and snapshot. An EXPLAIN
+	 * needs this, because the engine never compiles one again.
+	 * @see #query
+	 */
+	public RowStream queryAfterSchemaCheck(String sql, Parameters parameters, Supplier<Deadline> deadlines)
+			throws IOException, EngineException {
+		return pipeline(deadlines).readWithSchemaCheck(takeBegin() ? this.begin : null, Request.query(sql, parameters));
 	}
 
 	/**
@@ -439,12 +471,13 @@ public final class Session implements Closeable {
 	}
 
 	/**
-	 * Run the first write of a transaction, which returns rows and has no {@code *}.
+	 * Run the first write of a transaction, which returns rows.
 	 * @param begin sent first, in a round trip of its own, unless the transaction is open
+	 * @param star whether its columns {@linkplain #queryWithStar depend on the schema}
 	 */
-	public RowStream queryAfterBegin(String begin, String sql, Parameters parameters, Supplier<Deadline> deadlines)
-			throws IOException, EngineException {
-		return pipeline(deadlines).writeAfter(begin, sql, parameters);
+	public RowStream queryAfterBegin(String begin, String sql, boolean star, Parameters parameters,
+			Supplier<Deadline> deadlines) throws IOException, EngineException {
+		return pipeline(deadlines).writeAfter(begin, sql, star, parameters);
 	}
 
 	Pipeline pipeline(Supplier<Deadline> deadlines) {
@@ -612,7 +645,8 @@ public final class Session implements Closeable {
 	 * schema is outdated.
 	 */
 	static boolean mayHaveOutdatedSchema(Response response) {
-		return response instanceof Response.Failure failure && SchemaCheck.mayBeOutdated(failure);
+		return response instanceof Response.Failure failure
+				&& SchemaCheck.mayBeOutdated(failure.code(), failure.message());
 	}
 
 	void checkSchema(Deadline deadline) throws IOException, EngineException {

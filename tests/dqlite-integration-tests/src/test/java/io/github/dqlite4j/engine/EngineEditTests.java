@@ -220,6 +220,8 @@ class EngineEditTests {
 	@ValueSource(strings = { "SELECT ?", "INSERT INTO t (a) VALUES (?)", "UPDATE t SET a = ? WHERE id = 1",
 			"INSERT INTO watched VALUES (?)", "INSERT INTO counted (a) VALUES (?)",
 			"INSERT INTO counted (a) VALUES (?) RETURNING id", "UPDATE t SET a = ? WHERE id = 1 RETURNING a",
+			"SELECT * FROM t WHERE id = ?", "/* verbatim */ SELECT t.* FROM t WHERE id = ?",
+			"INSERT INTO counted (a) VALUES (?) RETURNING *",
 			"UPDATE t SET a = dqlite_fit(dqlite_add(a, 2, ?, 0), 12, 2, 'exact', 'a') WHERE id = 1" })
 	@Tag("cost")
 	void quickStatementsNeedNoOtherThread(String sql) throws Exception {

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -29,9 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Results after another connection has changed the table. The engine names the columns of
- * a result before it notices the change, so the first {@code *} afterwards would have old
- * names and new values.
+ * Results after another connection has changed the table. An unedited engine names the
+ * columns of a result before it notices the change, so the first {@code *} afterwards
+ * would have old names and new values.
  */
 @Tag("slow")
 class SchemaChangeTests extends AbstractMetadataTests {
@@ -158,6 +160,87 @@ class SchemaChangeTests extends AbstractMetadataTests {
 		select("select a from t");
 		change(change);
 		assertThat(select("delete from t returning *")).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "select * from p", "/* verbatim */ select p.* from p", "select * from p for update",
+			"update p set id = 1 returning *", "/* verbatim */ update p set id = 1 returning *" })
+	void preparedStarHasTheNewColumnsAndTypes(String sql) throws SQLException {
+		change("create table p (id int primary key); insert into p values (1)");
+		for (boolean autoCommit : List.of(true, false)) {
+			for (Connection changer : List.of(this.other, this.connection)) {
+				this.connection.setAutoCommit(autoCommit);
+				try (PreparedStatement star = this.connection.prepareStatement(sql)) {
+					warmUp(star, "id 1");
+					Sql.execute(changer, "alter table p add column done boolean default true");
+					warmUp(star, "id 1", "done true");
+					Sql.execute(changer, "alter table p rename column done to paid");
+					warmUp(star, "id 1", "paid true");
+					Sql.execute(changer, "alter table p drop column paid");
+					warmUp(star, "id 1");
+				}
+			}
+		}
+	}
+
+	/**
+	 * Run a statement until it is prepared and quick, and check its row each time.
+	 */
+	private void warmUp(PreparedStatement star, String... expected) throws SQLException {
+		for (int i = 0; i < 5; i++) {
+			List<String> columns = new ArrayList<>();
+			try (ResultSet rows = star.executeQuery()) {
+				assertThat(rows.next()).isTrue();
+				ResultSetMetaData result = rows.getMetaData();
+				for (int c = 1; c <= result.getColumnCount(); c++) {
+					columns.add(result.getColumnLabel(c) + " " + rows.getObject(c));
+				}
+			}
+			assertThat(columns).containsExactly(expected);
+			if (!this.connection.getAutoCommit()) {
+				this.connection.commit();
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "select * from t where a = ''", "/* verbatim */ select * from t where a = ''" })
+	void preparedStarWithoutRowsHasTheNewColumns(String sql) throws SQLException {
+		try (PreparedStatement star = this.connection.prepareStatement(sql)) {
+			for (int i = 0; i < 4; i++) {
+				assertThat(star.executeQuery().getMetaData().getColumnCount()).isEqualTo(2);
+			}
+			change("alter table t add column c");
+			assertThat(star.executeQuery().getMetaData().getColumnCount()).isEqualTo(3);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "select * from v", "/* verbatim */ select * from v" })
+	void preparedStarOfAViewWithoutTablesHasTheNewColumns(String sql) throws SQLException {
+		change("create view v as select 'A' as a");
+		for (int i = 0; i < 4; i++) {
+			assertThat(select(sql)).isEqualTo(Map.of("a", "A"));
+		}
+		change("drop view v; create view v as select 'X' as x, 'Y' as y");
+		assertThat(select(sql)).isEqualTo(Map.of("x", "X", "y", "Y"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "select * from t order by 3", "select * from t group by 1, 2, 3",
+			"select * from t union select 'A', 'B', 'C'", "with w(a, b, c) as (select * from t) select * from w",
+			"select * from t join (select 'C' as c) using (c)",
+			"select * from t where ('A', 'B', 'C') in (select * from t)" })
+	void starThatOnlyFitsTheNewColumnsIsNotRefused(String sql) throws SQLException {
+		for (boolean autoCommit : List.of(true, false)) {
+			select("select a from t");
+			this.connection.setAutoCommit(autoCommit);
+			change("alter table t add column c default 'C'");
+			assertThat(select("/* verbatim */ " + sql + " limit " + (autoCommit ? 1 : 2)))
+				.isEqualTo(Map.of("a", "A", "b", "B", "c", "C"));
+			this.connection.setAutoCommit(true);
+			change("alter table t drop column c");
+		}
 	}
 
 	@Test

@@ -54,7 +54,7 @@ class StatementRoundTripTests extends AbstractRoundTripTests {
 	}
 
 	/**
-	 * The schema is checked in the same round trip.
+	 * It is prepared at its second use, like any other.
 	 */
 	@Test
 	void queryWithAsterisk() throws Exception {
@@ -62,16 +62,15 @@ class StatementRoundTripTests extends AbstractRoundTripTests {
 			.isOne();
 		try (PreparedStatement select = this.connection.prepareStatement("select * from t where id = ?")) {
 			select.setInt(1, 1);
-			for (int i = 0; i < 3; i++) {
-				assertThat(this.proxy.roundTrips(() -> assertThat(count(select.executeQuery())).isOne())).isOne();
+			for (int expected : new int[] { 1, 2, 1, 1 }) {
+				assertThat(this.proxy.roundTrips(() -> assertThat(count(select.executeQuery())).isOne()))
+					.isEqualTo(expected);
 			}
 		}
-		assertThat(this.proxy.roundTrips(() -> execute("insert into t (name) values ('d')")))
-			.as("without waiting for the end of the query's transaction")
-			.isOne();
+		assertThat(this.proxy.roundTrips(() -> execute("insert into t (name) values ('d')"))).isOne();
 		this.connection.setReadOnly(true);
 		this.connection.setAutoCommit(false);
-		assertThat(this.proxy.roundTrips(() -> assertThat(count(this.connection, "select * from t")).isEqualTo(4)))
+		assertThat(this.proxy.roundTrips(() -> assertThat(count(this.connection, "select t.* from t")).isEqualTo(4)))
 			.isOne();
 		this.connection.commit();
 	}

@@ -36,9 +36,7 @@ final class QueryPlan {
 	}
 
 	/**
-	 * Run an EXPLAIN. The engine neither checks the schema of one nor compiles it again,
-	 * so it is sent as a query with a star is, which is never prepared. It takes no value
-	 * of a sequence and locks no rows.
+	 * Run an EXPLAIN. It takes no value of a sequence and locks no rows.
 	 */
 	static Result run(Runner runner, SqlStatement statement, Call call) throws SQLException {
 		runner.translations().checkSchema(call.deadline());
@@ -46,7 +44,7 @@ final class QueryPlan {
 			SqlStatement sent = translated.statement();
 			boolean plain = statement.words().indexOf("QUERY") != 1;
 			SqlStatement query = new SqlStatement(plain ? PREFIX + sent.sql().substring(EXPLAIN.length()) : sent.sql(),
-					sent.kind(), sent.words(), null, sent.parameterCount(), Set.of(SqlStatement.Trait.STAR));
+					sent.kind(), sent.words(), null, sent.parameterCount(), Set.of());
 			runner.sending(query);
 			Parameters parameters = translated.bind(SequenceValues.withStandIns(translated, call.arguments()),
 					(ofStatement) -> null);

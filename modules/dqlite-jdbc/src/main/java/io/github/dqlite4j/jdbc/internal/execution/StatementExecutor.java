@@ -225,9 +225,13 @@ public final class StatementExecutor {
 			this.beginning.send(deadline);
 		}
 		boolean begins = this.transaction.needsBegin();
+		boolean explains = statement.words().indexOf("EXPLAIN") == 0;
 		RowStream rows = this.retry.run(statement.sql(), parameters, false, deadline, (session) -> {
 			if (begins && !session.isInTransaction()) {
 				this.beginning.withNext(session);
+			}
+			if (explains) {
+				return session.queryAfterSchemaCheck(statement.sql(), parameters, deadlines);
 			}
 			return star ? session.queryWithStar(statement.sql(), false, parameters, deadlines)
 					: session.query(statement.sql(), parameters, deadlines);
@@ -250,13 +254,13 @@ public final class StatementExecutor {
 				: session.query(sql, parameters, deadlines);
 		RowStream rows;
 		if (this.transaction.isActive()) {
-			// a star reads the schema first, which needs the lock
-			boolean bringsBegin = !star && this.beginning.isLeftToWrite();
+			// for an older engine a star reads the schema first, which needs the lock
+			boolean bringsBegin = (!star || this.sessions.hasForms()) && this.beginning.isLeftToWrite();
 			if (!bringsBegin) {
 				this.beginning.send(deadline);
 			}
 			this.recording.add(statement, sql, parameters);
-			rows = bringsBegin ? this.beginning.queryFirst(sql, parameters, deadline)
+			rows = bringsBegin ? this.beginning.queryFirst(sql, star, parameters, deadline)
 					: this.retry.run(sql, parameters, false, deadline, exchange);
 			this.recording.told(rows);
 		}

@@ -64,7 +64,7 @@ public record Exchanges(Session session, Supplier<Deadline> deadlines) {
 			throws IOException, EngineException, NotRepeatableException {
 		List<List<String>> rows = new ArrayList<>();
 		long characters = 0;
-		try (RowStream stream = this.session.queryWithStar(query, false, parameters, this.deadlines)) {
+		try (RowStream stream = this.session.queryAfterSchemaCheck(query, parameters, this.deadlines)) {
 			while (stream.next()) {
 				List<String> row = new ArrayList<>();
 				for (int i = 0; i < stream.columnNames().size(); i++) {

@@ -103,7 +103,7 @@ public final class RowCounters {
 		String sql = answer(SqlStatement.ofCatalog("SELECT last_insert_rowid(), changes(), total_changes()", 0))
 			.statement()
 			.sql();
-		try (RowStream rows = exchanges.session().queryWithStar(sql, false, Parameters.NONE, exchanges.deadlines())) {
+		try (RowStream rows = exchanges.session().queryAfterSchemaCheck(sql, Parameters.NONE, exchanges.deadlines())) {
 			rows.next();
 			return new Values(rows.row().getLong(0), rows.row().getLong(1), rows.row().getLong(2));
 		}

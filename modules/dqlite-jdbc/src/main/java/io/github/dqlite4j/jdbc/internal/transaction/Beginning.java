@@ -73,11 +73,12 @@ public final class Beginning {
 	 * round trips, but one exchange: if the leader changes while the write waits for the
 	 * lock, both are repeated on the next one.
 	 */
-	public RowStream queryFirst(String sql, Parameters parameters, Deadline deadline) throws SQLException {
+	public RowStream queryFirst(String sql, boolean star, Parameters parameters, Deadline deadline)
+			throws SQLException {
 		try {
 			return this.retry.run(sql, parameters, false, deadline, (session) -> {
 				String begin = this.transaction.recording().isStarted() ? Recording.START_SQL : LOCK;
-				return session.queryAfterBegin(begin, sql, parameters,
+				return session.queryAfterBegin(begin, sql, star, parameters,
 						() -> this.sessions.timeouts().ofExchange(deadline));
 			});
 		}
