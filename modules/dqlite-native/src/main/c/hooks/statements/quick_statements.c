@@ -16,10 +16,23 @@ enum {
 	MOST_IN_A_ROW = 16,
 };
 
+static bool is_simple(const struct gateway *g)
+{
+	return g->query != NULL && (g->query->pace.program == PROGRAM_SIMPLE || g->query->pace.program == PROGRAM_SEARCHES);
+}
+
+/*
+ * A query that searches gets no value that is larger than a page. The limit can't be lower: SQLite does not check each value that it reads
+ * from a single page, and substr() would cut it.
+ */
+static int most_bytes(const struct gateway *g)
+{
+	return g->query->pace.program == PROGRAM_SEARCHES ? (int)g->config->vfs.page_size : QUICK_BYTES;
+}
+
 static bool is_quick(const struct gateway *g)
 {
-	return g->handling && g->query != NULL && g->query->pace.program == PROGRAM_SIMPLE && g->query->pace.was_quick &&
-	       g->request_size <= QUICK_BYTES;
+	return g->handling && is_simple(g) && g->query->pace.was_quick && g->request_size <= (size_t)most_bytes(g);
 }
 
 static bool is_writing(const struct gateway *g)
@@ -38,8 +51,7 @@ static bool only_begins_or_ends(const struct gateway *g, const struct exec *exec
 /* Other than simple programs may leave work for the commit, as a full-text index does. */
 static void add_to_transaction(struct gateway *g, uint64_t nanoseconds)
 {
-	const bool is_simple = g->query != NULL && g->query->pace.program == PROGRAM_SIMPLE;
-	g->transaction_nanoseconds += is_simple ? nanoseconds : QUICK_TRANSACTION_NANOSECONDS;
+	g->transaction_nanoseconds += is_simple(g) ? nanoseconds : QUICK_TRANSACTION_NANOSECONDS;
 }
 
 static void record(struct stmt *prepared, bool was_quick)
@@ -111,7 +123,7 @@ static void examine(struct gateway *g)
 	if (prepared != NULL && prepared->pace.program == PROGRAM_UNKNOWN && prepared->pace.was_quick &&
 	    !sqlite3_stmt_busy(prepared->stmt)) {
 		statement_run_enter(g, ON_THREAD);
-		prepared->pace.program = program_is_simple(prepared->stmt) ? PROGRAM_SIMPLE : PROGRAM_COSTLY;
+		prepared->pace.program = program_examine(prepared->stmt);
 		statement_run_leave(g);
 	}
 }
@@ -175,8 +187,15 @@ bool try_quick_query(struct gateway *g, struct exec *exec, int *result)
 	sqlite3 *conn = exec->leader->conn;
 	const size_t offset = g->req->buffer->offset;
 	/* A write can't be repeated, so it keeps its limit. */
-	const int longest = sqlite3_limit(conn, SQLITE_LIMIT_LENGTH, writes ? -1 : QUICK_BYTES);
+	const int longest = sqlite3_limit(conn, SQLITE_LIMIT_LENGTH, writes ? -1 : most_bytes(g));
+	const bool searches = g->query->pace.program == PROGRAM_SEARCHES;
+	if (searches) {
+		statement_run_watch_closely(conn);
+	}
 	*result = run(g, query_or_roll_back, writes ? WRITE_ON_LOOP : QUERY_ON_LOOP);
+	if (searches) {
+		statement_run_watch(conn);
+	}
 	sqlite3_limit(conn, SQLITE_LIMIT_LENGTH, longest);
 	if (g->client.run.broken_off || (*result == SQLITE_TOOBIG && !writes)) {
 		sqlite3_reset(exec->stmt);

@@ -10,7 +10,7 @@
 #define MILLISECONDS(n) ((uint64_t)(n) * 1000 * 1000)
 
 /* How often SQLite reports, in steps of its virtual machine */
-enum { STEPS = 500 };
+enum { STEPS = 500, STEPS_OF_A_ROW = 8 };
 
 #define LONGEST_ON_LOOP MILLISECONDS(1)
 #define SLOW_AFTER MILLISECONDS(20)
@@ -89,6 +89,11 @@ __attribute__((constructor)) static void note_errors(void)
 void statement_run_watch(sqlite3 *conn)
 {
 	sqlite3_progress_handler(conn, STEPS, progress, NULL);
+}
+
+void statement_run_watch_closely(sqlite3 *conn)
+{
+	sqlite3_progress_handler(conn, STEPS_OF_A_ROW, progress, NULL);
 }
 
 void statement_run_enter(struct gateway *g, enum run_place place)

@@ -37,6 +37,9 @@ struct statement_run {
 /* Makes a connection report its progress to the run of its thread. */
 void statement_run_watch(sqlite3 *conn);
 
+/* The same after about each row, for a query whose single steps may be slow */
+void statement_run_watch_closely(sqlite3 *conn);
+
 /* Begins a part on this thread. */
 void statement_run_enter(struct gateway *g, enum run_place place);
 

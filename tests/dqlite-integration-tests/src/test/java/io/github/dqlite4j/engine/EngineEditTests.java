@@ -250,6 +250,40 @@ class EngineEditTests {
 	}
 
 	/**
+	 * quick-statements: the indexes and checks of the usual columns call functions that
+	 * search, and so do the usual lookups.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "update item set total = ? where id = 1", "update item set total = total + ? where id = 1",
+			"insert into item (total) values (?)",
+			"update item set email = 'a@b.c', ref = null, seen = now(), total = ? where id = 1",
+			"select id from item where total = ?", "select id from item where id = ? order by total desc",
+			"select trim(email), replace(email, 'a', 'b') from item where id = ? and email like '%b_c'" })
+	@Tag("cost")
+	void searchesInSmallValuesNeedNoOtherThread(String sql) throws Exception {
+		try (Connection connection = DriverManager.getConnection(url())) {
+			Sql.execute(connection, """
+					create table item (id bigserial primary key, total numeric(38, 2) check (total > -10000), ref uuid,
+					  seen timestamptz, doc jsonb, email text check (email like '%@%' and email ~ '^[a-z@.]+$'));
+					create index on item (total); create index on item (ref); create index on item (seen);
+					create unique index on item (lower(email));
+					insert into item (total, email) values (1, 'a@b.c')""");
+			connection.setAutoCommit(false);
+			try (PreparedStatement quick = connection.prepareStatement(sql)) {
+				long before = 0;
+				for (int i = -100; i < 2000; i++) {
+					if (i == 0) {
+						before = node.threadSwitches();
+					}
+					quick.setInt(1, i);
+					quick.execute();
+				}
+				assertThat(node.threadSwitches() - before).isLessThan(2 * 2000);
+			}
+		}
+	}
+
+	/**
 	 * large-batches: otherwise these rows cost more than 2,000 thread switches.
 	 */
 	@Test

@@ -141,6 +141,43 @@ class SlowStatementTests {
 	}
 
 	/**
+	 * Both values are far below the limit of a query that does not search.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "SELECT v GLOB ? FROM t WHERE id = ?", "UPDATE t SET v = v GLOB ? WHERE id = ?" })
+	void searchThatMeetsLargeValues(String sql) throws Exception {
+		Sql.execute(this.node.url(), "/* verbatim */ INSERT INTO t VALUES (2, printf('%.*c', 60000, 'a'))");
+		try (Connection connection = DriverManager.getConnection(this.node.url());
+				PreparedStatement search = connection.prepareStatement("/* verbatim */ " + sql)) {
+			search.setString(1, "*b");
+			search.setInt(2, 1);
+			repeat(search);
+			search.setString(1, "*" + "a".repeat(3900) + "b");
+			search.setInt(2, 2);
+			assertSeenRunning("v GLOB ?", search::execute);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1000, 4000, 4096, 4097, 70_000 })
+	void queryThatSearchesCutsNoValue(int length) throws Exception {
+		Sql.execute(this.node.url(), "/* verbatim */ INSERT INTO t VALUES (2, printf('%.*c', " + length + ", 'a'))");
+		try (Connection connection = DriverManager.getConnection(this.node.url());
+				PreparedStatement select = connection.prepareStatement(
+						"/* verbatim */ SELECT length(replace(substr(v, 2), 'a', 'bb')) FROM t WHERE id = ?")) {
+			for (int i = 0; i < OFTEN; i++) {
+				select.setInt(1, 1);
+				select.execute();
+				select.setInt(1, 2);
+				try (ResultSet rows = select.executeQuery()) {
+					assertThat(rows.next()).isTrue();
+					assertThat(rows.getInt(1)).isEqualTo(2 * (length - 1));
+				}
+			}
+		}
+	}
+
+	/**
 	 * separate-compilation: each view doubles the size of the program.
 	 */
 	@Test
