@@ -6,6 +6,7 @@ import java.io.Writer;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,6 +93,7 @@ final class SqlRunner {
 				try (ResultSet rows = statement.getResultSet()) {
 					this.settings.mode().printer().print(rows, this.settings, this.out);
 				}
+				printWarning(statement.getWarnings());
 			}
 			else if (this.talkative && this.settings.mode() == ResultMode.TABLE) {
 				this.out.println((statement.getUpdateCount() == 1) ? "1 row changed"
@@ -113,6 +115,16 @@ final class SqlRunner {
 		}
 		if (this.out.checkError()) {
 			throw new CommandFailure("The script is stopped, because " + StandardStreams.OUTPUT_FAILED);
+		}
+	}
+
+	/**
+	 * Print what the driver adds to rows, such as the index that a plan lacks. The other
+	 * modes are read by programs.
+	 */
+	private void printWarning(SQLWarning warning) {
+		if (warning != null && Set.of(ResultMode.TABLE, ResultMode.LINE).contains(this.settings.mode())) {
+			this.out.println(warning.getMessage());
 		}
 	}
 

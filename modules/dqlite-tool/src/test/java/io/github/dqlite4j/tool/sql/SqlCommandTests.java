@@ -75,6 +75,21 @@ class SqlCommandTests {
 	}
 
 	@Test
+	void explainShowsThePlanAndAnIndexThatWorks() {
+		String url = node.url("explained");
+		Tool.run("sql", "--url", url, "-c", "create table ticket (id bigint primary key, state text, opened date)")
+			.ok();
+		String explain = "-- a page\nexplain select * from ticket where state = 'new' order by opened desc limit 20";
+		String index = "CREATE INDEX ON \"ticket\" (\"state\", \"opened\");";
+		assertThat(Tool.run("sql", "--url", url, "-c", explain).ok().out()).contains("SCAN ticket",
+				"Proposed index: " + index);
+		assertThat(Tool.run("sql", "--url", url, "-m", "csv", "-c", explain).ok().out()).doesNotContain("Proposed");
+		assertThat(Tool.run("sql", "--url", url, "-c", index, "-c", explain).ok().out())
+			.contains("SEARCH ticket USING COVERING INDEX ticket_state_opened_idx (state=?)")
+			.doesNotContain("Proposed");
+	}
+
+	@Test
 	void tablesOfVersionsAreListedOnlyForAPattern() {
 		String url = node.url("versioned") + "?versions=true";
 		Tool.run("sql", "--url", url, "-c", "create table t (id int primary key)", "-c",

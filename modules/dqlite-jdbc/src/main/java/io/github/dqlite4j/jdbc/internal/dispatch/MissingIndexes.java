@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -22,17 +23,23 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes the indexes that the plan of a statement lacks. It only looks at plain columns
- * of the tables in the outermost query, and in doubt proposes nothing.
+ * Proposes the indexes that the plan of a statement lacks. It only looks at the tables in
+ * the outermost query, and in doubt proposes nothing.
  * <p>
  * If {@code WHERE status = ? ORDER BY made} scans or sorts, the index has the equal
- * columns, and then that of a range or of the order: {@code (status, made)}.
+ * columns, and then that of a range or of the order: {@code (status, made)}. That
+ * includes a plan that walks an index on {@code made} until the LIMIT is reached, because
+ * it reads all rows of the other states on its way.
  */
 final class MissingIndexes {
 
 	private static final Pattern ACCESS = Pattern.compile("(SCAN|SEARCH) (\\S+)(.*)");
 
 	private static final Pattern AUTOMATIC = Pattern.compile(" USING AUTOMATIC .*INDEX \\((.+)=\\?\\).*");
+
+	private static final Pattern EQUAL = Pattern.compile("[^<>]=\\?");
+
+	private static final Pattern FOLDED = Pattern.compile("(lower|upper)\\((.+)\\)");
 
 	private static final String SORT = "USE TEMP B-TREE FOR ORDER BY";
 
@@ -91,6 +98,10 @@ final class MissingIndexes {
 		}
 		boolean scans = access.group(1).equals("SCAN");
 		Set<String> columns = new LinkedHashSet<>(compared(clauses, Set.of("="), EXACT));
+		columns.addAll(folded(clauses));
+		// a search for a range, as for the next page, still reads the rows of other
+		// values
+		boolean walks = scans || !columns.isEmpty() && !sorts && !EQUAL.matcher(access.group(3)).find();
 		List<String> last = new ArrayList<>();
 		if (scans) {
 			last.addAll(compared(clauses, Set.of("IN"), EXACT));
@@ -101,7 +112,7 @@ final class MissingIndexes {
 			}
 		}
 		String order = (clauses.order != null) ? column(clauses.order, ORDERED) : null;
-		if (order != null && (scans ? sorts || !columns.isEmpty() : sorts && searchesOnly(access, columns, order))) {
+		if (order != null && (walks ? sorts || !columns.isEmpty() : sorts && searchesOnly(access, columns, order))) {
 			last.add(order);
 		}
 		else if (!scans) {
@@ -135,6 +146,28 @@ final class MissingIndexes {
 			.toList();
 	}
 
+	/**
+	 * Return the terms such as {@code lower(email)} that the filter compares with one
+	 * value.
+	 */
+	private List<String> folded(Clauses clauses) {
+		List<String> terms = new ArrayList<>();
+		for (Expression condition : clauses.conditions) {
+			if (condition instanceof Expression.Binary equal && equal.operator().equals("=")
+					&& equal.left().bare() instanceof Expression.Call call && folds(call) && isGiven(equal.right())) {
+				String column = column(call.arguments().getFirst(), Set.of(Kind.TEXT));
+				if (column != null) {
+					terms.add(call.name().toLowerCase(Locale.ROOT) + "(" + column + ")");
+				}
+			}
+		}
+		return terms;
+	}
+
+	private static boolean folds(Expression.Call call) {
+		return call.arguments().size() == 1 && Stream.of("lower", "upper").anyMatch(call.name()::equalsIgnoreCase);
+	}
+
 	private static String operator(Expression condition) {
 		if (condition instanceof Expression.In in && !in.negated() && !in.items().isEmpty()) {
 			return "IN";
@@ -146,7 +179,9 @@ final class MissingIndexes {
 	}
 
 	private static boolean isGiven(Expression value) {
-		return value instanceof Expression.Parameter || value instanceof Expression.Literal;
+		return value instanceof Expression.Parameter || value instanceof Expression.Literal
+				|| value instanceof Expression.Cast cast && isGiven(cast.operand())
+				|| value instanceof Expression.Call call && folds(call) && isGiven(call.arguments().getFirst());
 	}
 
 	private @Nullable String column(Expression expression, Set<Kind> kinds) {
@@ -160,7 +195,8 @@ final class MissingIndexes {
 	 * If an index begins with these columns, the planner has a reason not to use it.
 	 */
 	private boolean isNew(List<String> columns) {
-		if (columns.isEmpty() || columns.stream().anyMatch((column) -> this.table.column(column) == null)) {
+		if (columns.isEmpty() || columns.stream()
+			.anyMatch((column) -> this.table.column(column) == null && !FOLDED.matcher(column).matches())) {
 			return false;
 		}
 		Stream<List<String>> indexes = this.table.indexes()
@@ -173,7 +209,13 @@ final class MissingIndexes {
 
 	private String definition(List<String> columns) {
 		return "CREATE INDEX ON " + Quoting.name(this.table.name())
-				+ columns.stream().map(Quoting::name).collect(Collectors.joining(", ", " (", ")"));
+				+ columns.stream().map(this::quoted).collect(Collectors.joining(", ", " (", ")"));
+	}
+
+	private String quoted(String term) {
+		Matcher folded = FOLDED.matcher(term);
+		return (this.table.column(term) == null && folded.matches())
+				? folded.group(1) + "(" + Quoting.name(folded.group(2)) + ")" : Quoting.name(term);
 	}
 
 	/**
@@ -182,7 +224,7 @@ final class MissingIndexes {
 	 * @param sources its tables, or none if it is not simple enough
 	 * @param conditions what AND connects in WHERE
 	 * @param isOrdered whether it sorts or groups
-	 * @param order the first term by which it sorts the rows of its only table
+	 * @param order the first term by which it sorts its rows
 	 */
 	private record Clauses(List<Query.Source> sources, List<Expression> conditions, boolean isOrdered,
 			@Nullable Expression order) {
@@ -206,7 +248,7 @@ final class MissingIndexes {
 			}
 			List<Query.Source> sources = select.from().tables().toList();
 			boolean groups = select.distinct() || !select.groups().isEmpty();
-			boolean sortsRows = !groups && sources.size() == 1 && !query.order().isEmpty();
+			boolean sortsRows = !groups && !query.order().isEmpty();
 			return new Clauses(sources, conditions(select.where()), groups || !query.order().isEmpty(),
 					sortsRows ? select.meant(query.order().get(0)) : null);
 		}

@@ -14,12 +14,14 @@ import io.github.dqlite4j.jdbc.internal.sequences.SequenceValues;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.RowsEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The plan of a translated statement. A plain {@code EXPLAIN} gives it as PostgreSQL
- * does, in one column with a row for each step.
+ * does, in one column with a row for each step. The {@link MissingIndexes} are the
+ * warning of its statement.
  */
 final class QueryPlan {
 
@@ -49,17 +51,33 @@ final class QueryPlan {
 			Parameters parameters = translated.bind(SequenceValues.withStandIns(translated, call.arguments()),
 					(ofStatement) -> null);
 			RowStream rows = runner.executor().query(query, parameters, call.deadline());
-			return call.open(null, plain ? runner.executor().reading(() -> inOneColumn(rows)) : rows);
+			if (!plain) {
+				return call.open(null, rows);
+			}
+			List<List<String>> steps = runner.executor().reading(() -> steps(rows));
+			List<String> indexes = MissingIndexes.of(statement.sql().substring(EXPLAIN.length()), steps,
+					runner.translations()::knownTable);
+			return new Result(call.open(null, inOneColumn(steps)).rows(), -1,
+					indexes.isEmpty() ? null : "Proposed index: " + String.join("; ", indexes) + ";");
 		});
 	}
 
-	private static RowStream inOneColumn(RowStream steps) throws IOException, EngineException {
-		Map<Long, String> indents = new HashMap<>();
+	private static List<List<String>> steps(RowStream rows) throws IOException, EngineException {
+		List<List<String>> steps = new ArrayList<>();
+		while (rows.next()) {
+			RowBatch row = rows.row();
+			steps.add(List.of(Long.toString(row.getLong(0)), Long.toString(row.getLong(1)), "", row.getText(3)));
+		}
+		return steps;
+	}
+
+	private static RowStream inOneColumn(List<List<String>> steps) {
+		Map<String, String> indents = new HashMap<>();
 		List<@Nullable Object[]> lines = new ArrayList<>();
-		while (steps.next()) {
-			String indent = indents.getOrDefault(steps.row().getLong(1), "");
-			indents.put(steps.row().getLong(0), indent + "  ");
-			lines.add(new Object[] { indent + steps.row().getText(3) });
+		for (List<String> step : steps) {
+			String indent = indents.getOrDefault(step.get(1), "");
+			indents.put(step.get(0), indent + "  ");
+			lines.add(new Object[] { indent + step.get(3) });
 		}
 		return RowStream.of(RowsEncoder.encode(List.of("QUERY PLAN"), lines));
 	}
