@@ -6,6 +6,7 @@
 /* LIMIT */
 
 /* Hashes */
+#include "hash_programs_impl.h"
 
 /* Statistics */
 

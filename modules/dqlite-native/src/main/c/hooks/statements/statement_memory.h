@@ -18,6 +18,7 @@ enum memory_user { MEMORY_OF_WRITER, MEMORY_OF_QUERY, MEMORY_OF_READER, MEMORY_U
 struct memory_budget {
 	atomic_int_fast64_t used;
 	atomic_int_fast64_t used_by_readers;      /* a part of it */
+	atomic_int_fast64_t lent;                 /* for hash tables, beside it */
 	atomic_int_fast64_t limits[MEMORY_USERS]; /* 0 for none */
 };
 
@@ -27,7 +28,8 @@ struct memory_account {
 	enum memory_user user;
 	sqlite3 *conn;
 	int64_t used;
-	int64_t booked;         /* the part of it that is in the budget */
+	int64_t borrowed;       /* for its hash tables */
+	int64_t booked;         /* how much of the rest is in the budget */
 	int64_t most_booked;
 	int64_t exceeded_limit; /* the limit at which it was stopped, or 0 */
 	bool was_refused;       /* whether an allocation was */
