@@ -4,6 +4,10 @@
 /* The hooks of our edits of the planner. This file becomes a part of SQLite's amalgamation, after all of SQLite. */
 
 /* LIMIT */
+#include "pattern_bounds_impl.h"
+#include "plan_assumptions_impl.h"
+#include "kept_plans_impl.h"
+#include "limit_costs_impl.h"
 
 /* Hashes */
 #include "hash_programs_impl.h"

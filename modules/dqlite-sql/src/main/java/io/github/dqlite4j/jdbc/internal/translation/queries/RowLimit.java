@@ -49,8 +49,9 @@ public record RowLimit(Context context, Expression term, boolean isOffset) {
 
 	/**
 	 * Return the SQL of the number.
-	 * @param hidden whether the planner must not see it. For a small limit that it knows,
-	 * it would rather read all rows than finish the order that an index begins
+	 * @param hidden whether SQLite's own planner must not see it. For a small limit that
+	 * it knows, it would rather read all rows than finish the order that an index begins.
+	 * That of the bundled engine looks into the coalesce, and costs such a plan rightly
 	 */
 	String sql(Scope scope, boolean hidden) throws SQLException {
 		Value count = new Expressions(this.context, scope).of(this.term);
