@@ -20,12 +20,12 @@ import org.springframework.core.NestedExceptionUtils;
  */
 final class Race {
 
-	private static final int TURNS = 6;
+	private static final int TURNS = 30;
 
 	/**
 	 * These turns only warm up.
 	 */
-	private static final int FIRST_TURNS = 2;
+	private static final int FIRST_TURNS = 10;
 
 	/**
 	 * An operation that takes this long gains nothing from a warm-up.

@@ -4,9 +4,8 @@ import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.List;
 
-import io.github.dqlite4j.benchmarks.wide.jpa.Accounts;
+import io.github.dqlite4j.benchmarks.wide.jpa.Tickets;
 
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Sort;
@@ -33,8 +32,9 @@ final class WarmUp {
 				Kind.jdbc("warm-up", (jdbc, draw) -> draw.either(true, false) ? jdbc.query(ROWS.formatted("?"), 5)
 						: jdbc.inTransaction(() -> jdbc.query(ROWS.formatted("?"), 1)));
 			case R2DBC -> Kind.r2dbc("warm-up", (r2dbc, draw) -> r2dbc.query(ROWS.formatted("$1"), 3));
-			case JPA -> Kind.jpa("warm-up", Accounts.class, (accounts, draw) -> List.of(accounts.findById(1L),
-					accounts.findByIdLessThan(9, PageRequest.of(0, 3, Sort.by("id")))));
+			case JPA -> Kind.jpa("warm-up", Tickets.class,
+					(tickets, draw) -> draw.either(true, false) ? tickets.findById(draw.id("ticket"))
+							: tickets.findByIdLessThan(9, PageRequest.of(0, 5, Sort.by("id"))));
 		};
 		CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
 		Duration round = (limit.compareTo(ROUND) < 0) ? limit : ROUND;

@@ -17,8 +17,6 @@ public interface Accounts extends JpaRepository<Account, Long> {
 
 	boolean existsByPublicId(UUID publicId);
 
-	Page<Account> findByIdLessThan(long id, Pageable page);
-
 	Page<Account> findByNameContainingIgnoreCase(String text, Pageable page);
 
 }

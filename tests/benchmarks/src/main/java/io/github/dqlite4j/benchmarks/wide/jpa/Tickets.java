@@ -29,6 +29,8 @@ public interface Tickets extends JpaRepository<Ticket, Long>, JpaSpecificationEx
 
 	List<Ticket> findByReporterIdOrderById(long reporter);
 
+	Page<Ticket> findByIdLessThan(long id, Pageable page);
+
 	Page<Ticket> findByStatus(Status status, Pageable page);
 
 	Slice<Ticket> findSliceByStatus(Status status, Pageable page);

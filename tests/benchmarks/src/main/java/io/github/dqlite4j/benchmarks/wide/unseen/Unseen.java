@@ -17,7 +17,18 @@ public final class Unseen {
 	 * Return the kinds of a group.
 	 */
 	public static List<Kind> kinds(Group group) {
-		return List.of();
+		return switch (group) {
+			case LOOKUPS -> Lookups.KINDS;
+			case PAGES -> Pages.KINDS;
+			case SEARCHES -> Searches.KINDS;
+			case DASHBOARDS -> Dashboards.KINDS;
+			case REPORTS -> Reports.KINDS;
+			case RESULTS -> LargeResults.KINDS;
+			case NEW -> FirstUses.KINDS;
+			case R2DBC -> ReactiveWork.KINDS;
+			case WRITES -> Writes.KINDS;
+			case TRANSACTIONS -> Transactions.KINDS;
+		};
 	}
 
 }
