@@ -46,9 +46,24 @@ static inline char peek(const struct reader *r)
 
 static inline bool take(struct reader *r, char c)
 {
-	const bool found = r->at < r->end && *r->at == c;
-	r->at += found;
-	return found;
+	if (r->at >= r->end || *r->at != c) {
+		return false;
+	}
+	r->at++;
+	return true;
+}
+
+/* For a short word, a loop is quicker than a call of the C library. */
+static inline bool take_word(struct reader *r, const char *word)
+{
+	const char *at = r->at;
+	for (; *word != '\0'; word++, at++) {
+		if (at == r->end || *at != *word) {
+			return false;
+		}
+	}
+	r->at = at;
+	return true;
 }
 
 static inline bool take_one_of(struct reader *r, const char *characters)

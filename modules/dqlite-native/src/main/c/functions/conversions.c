@@ -269,16 +269,14 @@ void sql_convert(sqlite3_context *context, sqlite3_value **arguments)
 	};
 	static const char empty[] = "";
 	const int type = argument_option(context, arguments[1], types);
-	struct conversion c = {
-		.context = context,
-		.value = arguments[0],
-		.kind = sqlite3_value_type(arguments[0]),
-		.text = { empty, empty },
-		.size = argument_int(arguments[2]),
-	};
-	if (type < 0 || (c.kind == SQLITE_TEXT && !argument_text(context, c.value, &c.text))) {
+	const int kind = sqlite3_value_type(arguments[0]);
+	const int size = argument_int(arguments[2]);
+	struct reader text = { empty, empty };
+	if (type < 0 || (kind == SQLITE_TEXT && !argument_text(context, arguments[0], &text)) ||
+	    (size < 0 && convert_stored_time(context, text, (enum stored_type)type))) {
 		return;
 	}
+	struct conversion c = { .context = context, .value = arguments[0], .kind = kind, .text = text, .size = size };
 	const struct refusal *refusal = convert(&c, (enum stored_type)type);
 	if (refusal != NULL && sqlite3_value_type(arguments[3]) != SQLITE_NULL) {
 		refuse_value(context, *refusal, c.value, arguments[3]);

@@ -1,5 +1,6 @@
 #include "decimal.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -163,6 +164,56 @@ bool short_decimal_of_double(struct short_decimal *d, double value, int least_sc
 		}
 	}
 	return false;
+}
+
+bool short_decimal_pad(struct short_decimal *d, int least_scale)
+{
+	if (least_scale <= d->scale) {
+		return true;
+	}
+	assert(least_scale <= DECIMAL_SHORT_DIGITS);
+	const int64_t factor = (int64_t)exact_tens[least_scale - d->scale];
+	d->scale = least_scale;
+	return !__builtin_mul_overflow(d->unscaled, factor, &d->unscaled);
+}
+
+bool short_decimal_align(struct short_decimal *a, struct short_decimal *b)
+{
+	return short_decimal_pad(a, b->scale) && short_decimal_pad(b, a->scale);
+}
+
+bool short_decimal_add(struct short_decimal *a, struct short_decimal b)
+{
+	return short_decimal_align(a, &b) && !__builtin_add_overflow(a->unscaled, b.unscaled, &a->unscaled);
+}
+
+bool short_decimal_subtract(struct short_decimal *a, struct short_decimal b)
+{
+	return short_decimal_align(a, &b) && !__builtin_sub_overflow(a->unscaled, b.unscaled, &a->unscaled);
+}
+
+bool short_decimal_multiply(struct short_decimal *a, struct short_decimal b)
+{
+	a->scale += b.scale;
+	return !__builtin_mul_overflow(a->unscaled, b.unscaled, &a->unscaled);
+}
+
+const char *short_decimal_to_text(struct short_decimal d, char room[SHORT_DECIMAL_TEXT_SIZE])
+{
+	assert(d.scale <= 2 * DECIMAL_SHORT_DIGITS);
+	char *at = room + SHORT_DECIMAL_TEXT_SIZE;
+	*--at = '\0';
+	uint64_t rest = d.unscaled < 0 ? -(uint64_t)d.unscaled : (uint64_t)d.unscaled;
+	for (int position = 0; rest != 0 || position <= d.scale; position++, rest /= 10) {
+		if (position == d.scale && position > 0) {
+			*--at = '.';
+		}
+		*--at = (char)('0' + rest % 10);
+	}
+	if (d.unscaled < 0) {
+		*--at = '-';
+	}
+	return at;
 }
 
 void decimal_of_integer(struct decimal *d, __int128 unscaled, int scale)

@@ -17,6 +17,8 @@ enum {
 	/* for the product of two operands, and for a dividend with its added zeros */
 	DECIMAL_LIMBS = 4 * DECIMAL_MOST_DIGITS / 9 + 6,
 	DECIMAL_TEXT_SIZE = 9 * DECIMAL_LIMBS + 4,
+	/* for the scale of a product, a sign, "0." and the final 0 */
+	SHORT_DECIMAL_TEXT_SIZE = 2 * DECIMAL_SHORT_DIGITS + 4,
 };
 
 /* An integer in base 10^9, divided by 10^scale. Zero has no limbs and is not negative. The scale is never negative. */
@@ -40,6 +42,16 @@ enum rounding { ROUND_NEAREST, ROUND_FLOOR, ROUND_CEILING, ROUND_TO_ZERO };
 /* These two return false if the number needs the general way. A double gets at least the given scale. */
 bool short_decimal_of_text(struct short_decimal *d, const char *text, size_t length);
 bool short_decimal_of_double(struct short_decimal *d, double value, int least_scale);
+
+/* These return false at an overflow. Their scales are at most DECIMAL_SHORT_DIGITS. A result is left in the first operand. */
+bool short_decimal_pad(struct short_decimal *d, int least_scale);
+bool short_decimal_align(struct short_decimal *a, struct short_decimal *b);
+bool short_decimal_add(struct short_decimal *a, struct short_decimal b);
+bool short_decimal_subtract(struct short_decimal *a, struct short_decimal b);
+bool short_decimal_multiply(struct short_decimal *a, struct short_decimal b);
+
+/* Writes the plain text at the end of the room, and returns where it begins. */
+const char *short_decimal_to_text(struct short_decimal d, char room[SHORT_DECIMAL_TEXT_SIZE]);
 
 enum decimal_syntax decimal_of_text(struct decimal *d, const char *text, size_t length);
 void decimal_of_integer(struct decimal *d, __int128 unscaled, int scale);

@@ -77,8 +77,46 @@ void call_returns_decimal(sqlite3_context *context, const struct decimal *d)
 {
 	char text[DECIMAL_TEXT_SIZE];
 	if (result_is_in_range(context, d)) {
-		sqlite3_result_text(context, text, decimal_to_text(d, text), SQLITE_TRANSIENT);
+		call_returns_copy(context, (struct reader){ text, text + decimal_to_text(d, text) });
 	}
+}
+
+bool read_short_decimal(sqlite3_value *value, int least_scale, struct short_decimal *d)
+{
+	const int type = sqlite3_value_type(value);
+	if (least_scale > DECIMAL_SHORT_DIGITS) {
+		return false;
+	}
+	if (type == SQLITE_FLOAT) {
+		return short_decimal_of_double(d, sqlite3_value_double(value), least_scale);
+	}
+	if (type == SQLITE_INTEGER) {
+		*d = (struct short_decimal){ sqlite3_value_int64(value), 0 };
+		return true;
+	}
+	const char *text = type == SQLITE_TEXT ? (const char *)sqlite3_value_text(value) : NULL;
+	return text != NULL && short_decimal_of_text(d, text, (size_t)sqlite3_value_bytes(value));
+}
+
+/* Reads a number, and its least scale behind it. */
+static inline bool read_short_operand(sqlite3_value **arguments, struct short_decimal *d)
+{
+	const int least_scale = argument_int(arguments[1]);
+	return read_short_decimal(arguments[0], least_scale, d) && short_decimal_pad(d, least_scale);
+}
+
+/* Most operands and results fit a machine word. Returns false if the call needs calculate(). */
+static inline bool calculate_short(sqlite3_context *context, sqlite3_value **arguments,
+				   bool (*operation)(struct short_decimal *, struct short_decimal))
+{
+	struct short_decimal a;
+	struct short_decimal b;
+	if (!read_short_operand(arguments, &a) || !read_short_operand(arguments + 2, &b) || !operation(&a, b)) {
+		return false;
+	}
+	char text[SHORT_DECIMAL_TEXT_SIZE];
+	call_returns_copy(context, (struct reader){ short_decimal_to_text(a, text), text + sizeof text - 1 });
+	return true;
 }
 
 void sql_decimal(sqlite3_context *context, sqlite3_value **arguments)
@@ -103,17 +141,23 @@ static void calculate(sqlite3_context *context, sqlite3_value **arguments, void 
 
 void sql_add(sqlite3_context *context, sqlite3_value **arguments)
 {
-	calculate(context, arguments, decimal_add);
+	if (!calculate_short(context, arguments, short_decimal_add)) {
+		calculate(context, arguments, decimal_add);
+	}
 }
 
 void sql_subtract(sqlite3_context *context, sqlite3_value **arguments)
 {
-	calculate(context, arguments, decimal_subtract);
+	if (!calculate_short(context, arguments, short_decimal_subtract)) {
+		calculate(context, arguments, decimal_subtract);
+	}
 }
 
 void sql_multiply(sqlite3_context *context, sqlite3_value **arguments)
 {
-	calculate(context, arguments, decimal_multiply);
+	if (!calculate_short(context, arguments, short_decimal_multiply)) {
+		calculate(context, arguments, decimal_multiply);
+	}
 }
 
 void sql_divide(sqlite3_context *context, sqlite3_value **arguments)
@@ -276,6 +320,11 @@ void sql_bigint(sqlite3_context *context, sqlite3_value **arguments)
 int decimal_collation(void *unused, int length_a, const void *a, int length_b, const void *b)
 {
 	(void)unused;
+	struct short_decimal x;
+	struct short_decimal y;
+	if (short_decimal_of_text(&x, a, (size_t)length_a) && short_decimal_of_text(&y, b, (size_t)length_b) && short_decimal_align(&x, &y)) {
+		return (x.unscaled > y.unscaled) - (x.unscaled < y.unscaled);
+	}
 	struct decimal first;
 	struct decimal second;
 	const bool is_first_number = length_a > 0 && decimal_of_text(&first, a, (size_t)length_a) == DECIMAL_VALID;

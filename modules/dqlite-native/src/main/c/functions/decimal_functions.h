@@ -10,6 +10,9 @@ extern const struct refusal not_a_number;
 /* Reads a value that is not NULL, with at least the given scale. Returns false if the call has failed. */
 bool argument_decimal(sqlite3_context *context, sqlite3_value *value, int least_scale, struct decimal *d);
 
+/* Returns false if a value needs argument_decimal. Only a double is sure to get the least scale. */
+bool read_short_decimal(sqlite3_value *value, int least_scale, struct short_decimal *d);
+
 /* Returns false, and makes the call fail, if a result has too many digits. */
 bool result_is_in_range(sqlite3_context *context, const struct decimal *d);
 void call_returns_decimal(sqlite3_context *context, const struct decimal *d);

@@ -20,19 +20,6 @@ struct sum {
 	struct long_sum *others; /* or NULL */
 };
 
-static bool read_short(sqlite3_value *value, int type, int least_scale, struct short_decimal *d)
-{
-	if (type == SQLITE_FLOAT) {
-		return short_decimal_of_double(d, sqlite3_value_double(value), least_scale);
-	}
-	if (type == SQLITE_INTEGER) {
-		*d = (struct short_decimal){ sqlite3_value_int64(value), 0 };
-		return true;
-	}
-	const char *text = type == SQLITE_TEXT ? (const char *)sqlite3_value_text(value) : NULL;
-	return text != NULL && short_decimal_of_text(d, text, (size_t)sqlite3_value_bytes(value));
-}
-
 /* Not inlined, so that the quick way needs no large stack frame. */
 __attribute__((noinline)) static void change_long(sqlite3_context *context, struct sum *sum, sqlite3_value *value, int least_scale,
 						  int sign)
@@ -55,8 +42,7 @@ __attribute__((noinline)) static void change_long(sqlite3_context *context, stru
 
 static inline void change(sqlite3_context *context, int count, sqlite3_value **arguments, int sign)
 {
-	const int type = sqlite3_value_type(arguments[0]);
-	if (type == SQLITE_NULL) {
+	if (sqlite3_value_type(arguments[0]) == SQLITE_NULL) {
 		return;
 	}
 	struct sum *sum = sqlite3_aggregate_context(context, sizeof *sum);
@@ -64,7 +50,7 @@ static inline void change(sqlite3_context *context, int count, sqlite3_value **a
 	struct short_decimal d;
 	if (sum == NULL) {
 		sqlite3_result_error_nomem(context);
-	} else if (least_scale <= DECIMAL_SHORT_DIGITS && read_short(arguments[0], type, least_scale, &d)) {
+	} else if (read_short_decimal(arguments[0], least_scale, &d)) {
 		sum->scales[d.scale].unscaled += sign * (total)d.unscaled;
 		sum->scales[d.scale > least_scale ? d.scale : least_scale].count += sign;
 	} else {

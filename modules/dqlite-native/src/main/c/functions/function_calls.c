@@ -1,42 +1,14 @@
 #include "function_calls.h"
 
-#include <limits.h>
 #include <math.h>
 
 enum { SHOWN_CHARACTERS = 40 };
 
 static const struct refusal unknown_option = { "22023", "is not an option of this function: leave its calls to the driver" };
 
-bool argument_text(sqlite3_context *context, sqlite3_value *value, struct reader *text)
+void refuse_option(sqlite3_context *context, struct reader text)
 {
-	text->at = (const char *)sqlite3_value_text(value);
-	if (text->at == NULL) {
-		sqlite3_result_error_nomem(context);
-		return false;
-	}
-	text->end = text->at + sqlite3_value_bytes(value);
-	return true;
-}
-
-int argument_int(sqlite3_value *value)
-{
-	const sqlite3_int64 number = sqlite3_value_int64(value);
-	return number < INT_MIN ? INT_MIN : number > INT_MAX ? INT_MAX : (int)number;
-}
-
-int argument_option(sqlite3_context *context, sqlite3_value *value, const char *const *options)
-{
-	struct reader text;
-	if (!argument_text(context, value, &text)) {
-		return -1;
-	}
-	for (int i = 0; options[i] != NULL; i++) {
-		if (*options[i] == *text.at && strcmp(options[i], text.at) == 0 && strlen(options[i]) == bytes_left(&text)) {
-			return i;
-		}
-	}
 	refuse_text(context, unknown_option, text, NULL);
-	return -1;
 }
 
 bool call_is_interrupted(sqlite3_context *context)

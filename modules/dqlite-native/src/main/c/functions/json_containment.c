@@ -1,16 +1,8 @@
 #include "json_containment.h"
 
-#include "function_calls.h"
-#include "json_syntax.h"
+#include "json_document.h"
 
-enum { PARTS_ON_STACK = 512, LARGEST_EXPONENT = 1000000000 };
-
-/* Its text is valid, which all functions here rely on. */
-struct document {
-	struct reader text;
-	struct json_part *parts;
-	struct json_part few[PARTS_ON_STACK];
-};
+enum { LARGEST_EXPONENT = 1000000000 };
 
 struct search {
 	sqlite3 *conn;
@@ -24,23 +16,6 @@ struct number {
 	struct reader digits;
 	int64_t exponent;
 };
-
-static struct reader text_from(const struct document *d, int part)
-{
-	return (struct reader){ d->text.at + d->parts[part].start, d->text.end };
-}
-
-static int behind(const struct document *d, int part)
-{
-	return part + d->parts[part].size;
-}
-
-/* The first character of a part, and '0' for all numbers */
-static char kind(const struct document *d, int part)
-{
-	const char first = *text_from(d, part).at;
-	return first == '-' || is_digit(first) ? '0' : first;
-}
 
 static int32_t take_code_unit(struct reader *r)
 {
@@ -190,33 +165,6 @@ static bool contains(const struct search *s, int whole, int sought)
 		return numbers_are_equal(read_number(text_from(&s->whole, whole)), read_number(text_from(&s->sought, sought)));
 	default:
 		return true;
-	}
-}
-
-/* Returns false if the value is no document, or the call has failed. */
-static bool read_document(struct document *d, sqlite3_context *context, sqlite3_value *value)
-{
-	if (sqlite3_value_type(value) != SQLITE_TEXT || !argument_text(context, value, &d->text)) {
-		return false;
-	}
-	const int count = json_read(d->text, d->few, PARTS_ON_STACK);
-	if (count <= PARTS_ON_STACK) {
-		d->parts = d->few;
-		return count > 0;
-	}
-	d->parts = sqlite3_malloc64((size_t)count * sizeof *d->parts);
-	if (d->parts == NULL) {
-		sqlite3_result_error_nomem(context);
-		return false;
-	}
-	json_read(d->text, d->parts, count);
-	return true;
-}
-
-static void free_document(struct document *d)
-{
-	if (d->parts != d->few) {
-		sqlite3_free(d->parts);
 	}
 }
 

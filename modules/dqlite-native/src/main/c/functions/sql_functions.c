@@ -7,10 +7,12 @@
 #include "double_aggregates.h"
 #include "function_calls.h"
 #include "json_containment.h"
+#include "json_shortcuts.h"
 #include "regex_matcher.h"
 #include "session_functions.h"
 #include "text_functions.h"
 #include "time_functions.h"
+#include "time_shortcuts.h"
 
 /* An index may store their answers, so none of them ever changes. */
 enum { FLAGS = SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_INNOCUOUS };
@@ -56,6 +58,24 @@ static const struct function functions[] = {
 	{ "dqlite_add_interval", 6, 5, sql_add_interval },
 };
 
+/*
+ * A shortcut has the answer of a longer expression for the usual values, and is NULL for all others. The driver writes
+ * coalesce(shortcut, expression). No schema may call one, so it can learn more values in any release.
+ */
+static const struct {
+	const char *name;
+	int arguments;
+	void (*call)(sqlite3_context *context, int count, sqlite3_value **arguments);
+} shortcuts[] = {
+	{ "dqlite_quick_field", 3, quick_field },
+	{ "dqlite_quick_format", 3, quick_format },
+	{ "dqlite_quick_truncate", 4, quick_truncate },
+	{ "dqlite_quick_has_zone", 1, quick_has_zone },
+	{ "dqlite_quick_json_part", -1, quick_json_part },
+	{ "dqlite_quick_json_text", -1, quick_json_text },
+	{ "dqlite_quick_json_has", 2, quick_json_has },
+};
+
 static void call(sqlite3_context *context, int count, sqlite3_value **arguments)
 {
 	(void)count;
@@ -92,6 +112,10 @@ int sql_functions_register(sqlite3 *conn)
 	for (size_t i = 0; i < sizeof functions / sizeof *functions && rv == SQLITE_OK; i++) {
 		rv = sqlite3_create_function(conn, functions[i].name, functions[i].arguments, FLAGS,
 					     (void *)&functions[i], call, NULL, NULL);
+	}
+	for (size_t i = 0; i < sizeof shortcuts / sizeof *shortcuts && rv == SQLITE_OK; i++) {
+		rv = sqlite3_create_function(conn, shortcuts[i].name, shortcuts[i].arguments,
+					     SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_DIRECTONLY, NULL, shortcuts[i].call, NULL, NULL);
 	}
 	rv = rv == SQLITE_OK ? register_sum(conn, "dqlite_sum", sum_last, sum_current) : rv;
 	rv = rv == SQLITE_OK ? register_sum(conn, "dqlite_avg", average_last, average_current) : rv;

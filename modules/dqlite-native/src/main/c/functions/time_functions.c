@@ -1,25 +1,9 @@
 #include "time_functions.h"
 
-#include <endian.h>
-#include <stdlib.h>
-
 #include "time_text.h"
+#include "time_zones.h"
 
-enum { ZONE_ARGUMENT = 1, ENTRY_SIZE = 8, OFFSET_BITS = 20, OFFSET_BIAS = 1 << 19 };
-
-/* The 28 years up to this one have every calendar, and stand for all later years. */
-enum { LAST_YEAR_OF_ZONES = 2128 };
-static const int64_t LAST_YEAR_BEGINS = 4985971200;
-
-struct zone {
-	const char *entries;
-	size_t count;
-};
-
-struct transition {
-	int64_t at;
-	int offset;
-};
+enum { ZONE_ARGUMENT = 1 };
 
 static const struct refusal not_a_time = {
 	"22007", "is not a date or time of this type: write it like 2026-11-21, 14:30:00 or 2026-11-21 14:30:00+01:00"
@@ -49,14 +33,14 @@ static struct moment round_fraction(struct moment moment, int digits, bool stays
 	return stays_in_day && ends_day ? (struct moment){ moment.seconds, nanos - unit } : (struct moment){ moment.seconds + 1, 0 };
 }
 
-/* Returns a part of a timestamp with a Z behind it. Without the final 0, SQLite would add one for the next function. */
+/* Returns a part of a timestamp with a Z behind it. */
 static void return_text(sqlite3_context *context, const char timestamp[TIMESTAMP_LENGTH], int start, int length)
 {
 	char text[TIMESTAMP_LENGTH + 2];
 	memcpy(text, timestamp, TIMESTAMP_LENGTH);
 	text[TIMESTAMP_LENGTH] = 'Z';
 	text[start + length] = '\0';
-	sqlite3_result_text(context, text + start, -1, SQLITE_TRANSIENT);
+	call_returns_copy(context, (struct reader){ text + start, text + start + length });
 }
 
 /* Returns a part of the text of an instant, unless its year is out of range. */
@@ -67,6 +51,24 @@ static bool return_part(sqlite3_context *context, struct moment moment, int star
 		return false;
 	}
 	return_text(context, text, start, length);
+	return true;
+}
+
+bool convert_stored_time(sqlite3_context *context, struct reader text, enum stored_type type)
+{
+	const bool is_timestamp = type == TYPE_WALL || type == TYPE_UTC || type == TYPE_TIMESTAMP;
+	if (is_timestamp && date_is_stored(text)) {
+		char midnight[] = "yyyy-mm-dd 00:00:00.000000000";
+		memcpy(midnight, text.at, DATE_LENGTH);
+		call_returns_copy(context, (struct reader){ midnight, midnight + TIMESTAMP_LENGTH });
+		return true;
+	}
+	const bool is_part = is_timestamp || type == TYPE_DATE || (type == TYPE_INSTANT && bytes_left(&text) > TIMESTAMP_LENGTH);
+	if (!is_part || !time_is_stored(text)) {
+		return false;
+	}
+	const char *end = type == TYPE_TIMESTAMP || type == TYPE_INSTANT ? text.end : text.at + (is_timestamp ? TIMESTAMP_LENGTH : DATE_LENGTH);
+	call_returns_copy(context, (struct reader){ text.at, end });
 	return true;
 }
 
@@ -133,68 +135,6 @@ bool bound_of_time(sqlite3_context *context, struct reader text, bool is_last)
 void return_instant(sqlite3_context *context, int64_t micros)
 {
 	return_part(context, (struct moment){ micros / MICROS_PER_SECOND, (int)(micros % MICROS_PER_SECOND) * 1000 }, 0, TIMESTAMP_LENGTH + 1);
-}
-
-static struct transition transition(struct zone zone, size_t i)
-{
-	uint64_t entry;
-	memcpy(&entry, zone.entries + i * ENTRY_SIZE, ENTRY_SIZE);
-	entry = be64toh(entry);
-	return (struct transition){ (int64_t)entry >> OFFSET_BITS, (int)(entry & ((1 << OFFSET_BITS) - 1)) - OFFSET_BIAS };
-}
-
-/* SQLite keeps the note that a table is valid as long as the argument is the same. */
-static bool read_zone(sqlite3_context *context, sqlite3_value **arguments, int index, struct zone *zone)
-{
-	static char is_valid;
-	sqlite3_value *value = arguments[index];
-	if (sqlite3_value_type(value) != SQLITE_BLOB) {
-		return false;
-	}
-	zone->entries = sqlite3_value_blob(value);
-	const size_t size = (size_t)sqlite3_value_bytes(value);
-	zone->count = size / ENTRY_SIZE;
-	if (zone->entries == NULL || size == 0 || size % ENTRY_SIZE != 0) {
-		return false;
-	}
-	if (sqlite3_get_auxdata(context, index) != NULL) {
-		return true;
-	}
-	for (size_t i = 0; i < zone->count; i++) {
-		const struct transition each = transition(*zone, i);
-		if (abs(each.offset) > LARGEST_OFFSET || (i > 0 && each.at <= transition(*zone, i - 1).at)) {
-			return false;
-		}
-	}
-	sqlite3_set_auxdata(context, index, &is_valid, NULL);
-	return true;
-}
-
-static int64_t with_same_calendar(int64_t seconds)
-{
-	const int64_t year = year_of_second(seconds);
-	int64_t other = year < LAST_YEAR_OF_ZONES ? year : LAST_YEAR_OF_ZONES;
-	while ((first_day_of_year(year) - first_day_of_year(other)) % 7 != 0 || is_leap_year(other) != is_leap_year(year)) {
-		other--;
-	}
-	return seconds - (first_day_of_year(year) - first_day_of_year(other)) * SECONDS_PER_DAY;
-}
-
-/* A wall time in a gap gets the offset before it, and one in an overlap the offset after it. */
-static int offset_at(struct zone zone, int64_t seconds, bool is_wall)
-{
-	const int64_t wanted = seconds < LAST_YEAR_BEGINS ? seconds : with_same_calendar(seconds);
-	size_t low = 0;
-	for (size_t high = zone.count; high - low > 1;) {
-		const size_t middle = (low + high) / 2;
-		const struct transition each = transition(zone, middle);
-		if (each.at + (is_wall ? each.offset : 0) <= wanted) {
-			low = middle;
-		} else {
-			high = middle;
-		}
-	}
-	return transition(zone, low).offset;
 }
 
 static bool shift(sqlite3_context *context, struct reader text, struct zone zone, bool to_utc)

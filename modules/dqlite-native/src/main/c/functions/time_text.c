@@ -9,13 +9,6 @@ struct scanner {
 	bool is_out_of_range;
 };
 
-struct date {
-	int64_t year;
-	int64_t month;
-	int64_t day;
-	int64_t second; /* of that day */
-};
-
 bool is_leap_year(int64_t year)
 {
 	return year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
@@ -57,13 +50,13 @@ static inline bool exists(struct date date)
 	       (date.day <= 28 || date.day <= days_of_month(date.year, date.month));
 }
 
-static inline int64_t seconds_of(struct date date)
+inline int64_t seconds_of(struct date date)
 {
 	const int64_t first = first_day_of_year(date.year) + days_before_month(date.month, is_leap_year(date.year));
 	return (first + date.day - 1) * SECONDS_PER_DAY + date.second;
 }
 
-static inline struct date date_of(int64_t seconds)
+inline struct date date_of(int64_t seconds)
 {
 	const int64_t year = year_of_second(seconds);
 	const uint32_t second = (uint32_t)(seconds - first_day_of_year(year) * SECONDS_PER_DAY);
@@ -186,13 +179,13 @@ static bool scan_offset(struct scanner *s, struct time_parts *parts)
 	return true;
 }
 
-/* Tests 16 characters without a branch, which the compiler does in a few vector instructions. */
-static inline bool fits_stored_form(const char *text, int start)
+/* Tests characters without a branch. The compiler does 16 of them in a few vector instructions. */
+static inline bool fits_stored_form(const char *text, int start, int count)
 {
 	static const char least[] = "0000-00-00 00:00:00.000000000";
 	static const char most[] = "9999-19-39 29:59:59.999999999";
 	unsigned char outside = 0;
-	for (int i = start; i < start + 16; i++) {
+	for (int i = start; i < start + count; i++) {
 		outside |= (unsigned char)(text[i] - least[i]) > (unsigned char)(most[i] - least[i]);
 	}
 	return outside == 0;
@@ -208,19 +201,41 @@ static inline int four_digits(const char *at)
 	return two_digits(at) * 100 + two_digits(at + 2);
 }
 
-/* Almost every row has a valid timestamp in its stored form, whose fields need no search. */
-static bool parse_stored(struct reader text, struct time_parts *parts)
+inline bool time_looks_stored(struct reader text)
+{
+	const size_t length = bytes_left(&text);
+	return (length == TIMESTAMP_LENGTH || (length == TIMESTAMP_LENGTH + 1 && text.end[-1] == 'Z')) && fits_stored_form(text.at, 0, 16) &&
+	       fits_stored_form(text.at, TIMESTAMP_LENGTH - 16, 16);
+}
+
+static inline struct date stored_date(const char *text, int second)
+{
+	return (struct date){ four_digits(text), two_digits(text + 5), two_digits(text + 8), second };
+}
+
+inline bool time_is_stored(struct reader text)
+{
+	return time_looks_stored(text) && two_digits(text.at + 11) < 24 && exists(stored_date(text.at, 0));
+}
+
+inline bool date_is_stored(struct reader text)
+{
+	return bytes_left(&text) == DATE_LENGTH && fits_stored_form(text.at, 0, DATE_LENGTH) && exists(stored_date(text.at, 0));
+}
+
+/* Almost every row has a valid timestamp or date in its stored form, whose fields need no search. */
+static inline bool parse_stored(struct reader text, struct time_parts *parts)
 {
 	const char *t = text.at;
-	const bool has_z = bytes_left(&text) == TIMESTAMP_LENGTH + 1 && t[TIMESTAMP_LENGTH] == 'Z';
-	if ((!has_z && bytes_left(&text) != TIMESTAMP_LENGTH) || !fits_stored_form(t, 0) || !fits_stored_form(t, TIMESTAMP_LENGTH - 16)) {
+	if (date_is_stored(text)) {
+		*parts = (struct time_parts){ .wall = { seconds_of(stored_date(t, 0)), 0 }, .has_date = true };
+		return true;
+	}
+	if (!time_is_stored(text)) {
 		return false;
 	}
-	const int second = two_digits(t + 11) * 3600 + two_digits(t + 14) * 60 + two_digits(t + 17);
-	const struct date date = { four_digits(t), two_digits(t + 5), two_digits(t + 8), second };
-	if (!exists(date) || second >= SECONDS_PER_DAY) {
-		return false;
-	}
+	const bool has_z = bytes_left(&text) > TIMESTAMP_LENGTH;
+	const struct date date = stored_date(t, two_digits(t + 11) * 3600 + two_digits(t + 14) * 60 + two_digits(t + 17));
 	const struct moment wall = { seconds_of(date), four_digits(t + 20) * 100000 + four_digits(t + 24) * 10 + t[28] - '0' };
 	*parts = (struct time_parts){ .wall = wall, .has_date = true, .has_offset = has_z, .has_z = has_z, .is_stored = true };
 	return true;

@@ -21,6 +21,13 @@ struct moment {
 	int nanos;
 };
 
+struct date {
+	int64_t year;
+	int64_t month;
+	int64_t day;
+	int64_t second; /* of that day */
+};
+
 struct time_parts {
 	struct moment wall; /* on the first day of 1970 if there is no date */
 	bool has_date;
@@ -34,11 +41,22 @@ enum time_syntax { TIME_VALID, TIME_MALFORMED, TIME_OUT_OF_RANGE };
 
 enum time_syntax time_parse(struct reader text, struct time_parts *parts);
 
+/* Whether a text has the digits and signs of a stored timestamp, perhaps with a Z. Its day or hour may not exist. */
+bool time_looks_stored(struct reader text);
+
+/* Whether it is a valid timestamp in that form, or a valid date */
+bool time_is_stored(struct reader text);
+bool date_is_stored(struct reader text);
+
 /* Writes a timestamp without a final 0. Returns false if its year is out of range. */
 bool time_format(struct moment moment, char text[TIMESTAMP_LENGTH]);
 
 /* Keeps the day of the month as far as it exists. Returns false if the year is before FIRST_YEAR. */
 bool add_months(struct moment *moment, int months);
+
+/* The date exists. */
+int64_t seconds_of(struct date date);
+struct date date_of(int64_t seconds);
 
 /* Days count from 1970. The year is at least FIRST_YEAR - 1. */
 int64_t first_day_of_year(int64_t year);

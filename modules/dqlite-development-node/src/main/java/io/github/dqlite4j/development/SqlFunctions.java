@@ -1,6 +1,7 @@
 package io.github.dqlite4j.development;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
@@ -19,6 +20,9 @@ import io.github.dqlite4j.jdbc.internal.values.Distributions;
  */
 final class SqlFunctions {
 
+	/** SQLITE_DIRECTONLY, which keeps a function out of the schema. */
+	private static final int DIRECT_ONLY = 0x80000;
+
 	private final SQLiteConnection connection;
 
 	SqlFunctions(SQLiteConnection connection) throws SQLException {
@@ -26,6 +30,17 @@ final class SqlFunctions {
 		SchemaFunctions.addTo(connection);
 		addSums();
 		addLocks();
+		addShortcuts();
+	}
+
+	/**
+	 * A shortcut may always answer NULL, and so leave the work to the SQL behind it.
+	 */
+	private void addShortcuts() throws SQLException {
+		for (String name : List.of("field", "format", "truncate", "has_zone", "json_part", "json_text", "json_has")) {
+			Function.create(this.connection, "dqlite_quick_" + name, new SqlFunction(0, (_) -> null), -1,
+					Function.FLAG_DETERMINISTIC | DIRECT_ONLY);
+		}
 	}
 
 	private void addSums() throws SQLException {

@@ -73,6 +73,7 @@ final class FunctionAnswers {
 			hex(dqlite_reverse(#))
 			hex(dqlite_initcap(#, x'000000410010ffff'))
 			dqlite_json_contains(#, '{"é": [1.1]}')
+			dqlite_quick_json_part(#, 'é'), dqlite_quick_json_text(#, 'a'), dqlite_quick_json_has(#, 'é')
 			hex(dqlite_regexp_split(#, @))
 			hex(dqlite_regexp_replace(#, @, 'é\\1', 1))
 			# < 'Ök' COLLATE dqlite_unicode, # < 'OK' COLLATE dqlite_unicode_nocase
@@ -98,6 +99,8 @@ final class FunctionAnswers {
 			dqlite_convert(#, 'last', -1, NULL)
 			dqlite_shift(#, x'8000000000080000000065a0bc081c207ffffffffff80e10', 'local')
 			dqlite_microseconds(#, 'instant')
+			dqlite_quick_field(#, NULL, 'week'), dqlite_quick_format(#, NULL, 'YYYYéIW'), dqlite_quick_has_zone(#)
+			dqlite_quick_truncate(#, x'80000000000702e0', 'hour', 'instant')
 			dqlite_add_interval(#, 'timestamp', -13, 2, -1, NULL)
 			dqlite_shift(#, x'80000000000702e0', 'utc')
 			""";

@@ -46,6 +46,10 @@ final class BothNodes implements BeforeAllCallback, AfterAllCallback {
 		return keep(new RawClient((toEngine ? this.engine : this.development).address())).open(database);
 	}
 
+	String url(boolean ofEngine, String database) {
+		return "jdbc:dqlite://" + (ofEngine ? this.engine : this.development).address() + "/" + database;
+	}
+
 	private <T extends AutoCloseable> T keep(T resource) {
 		this.resources.add(0, resource);
 		return resource;

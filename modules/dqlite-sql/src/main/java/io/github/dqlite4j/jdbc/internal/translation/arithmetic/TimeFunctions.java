@@ -7,8 +7,8 @@ import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value;
-import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.time.CalendarTimes;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,8 @@ public final class TimeFunctions {
 	 * Add an interval, or return {@code null} if that is left to SQLite's functions.
 	 */
 	static @Nullable Value add(Context context, Value time, Interval interval) {
-		if (!context.backend().convertsTimes() || !isPlain(time) || !interval.hasDate() && !interval.hasTime()) {
+		if (!context.backend().convertsTimes() || !TimeSql.isPlain(time)
+				|| !interval.hasDate() && !interval.hasTime()) {
 			return null;
 		}
 		boolean instant = time.is(Kind.INSTANT);
@@ -56,28 +57,19 @@ public final class TimeFunctions {
 	 */
 	public static String epoch(Context context, Value time) {
 		boolean instant = time.is(Kind.INSTANT);
-		return (context.backend().convertsTimes() && isPlain(time))
+		return (context.backend().convertsTimes() && TimeSql.isPlain(time))
 				? "(" + microseconds(context, time, instant) + " / 1e6)"
 				: Objects.requireNonNull(CalendarSql.field(spelled(context, time, instant), "epoch"));
 	}
 
 	private static String microseconds(Context context, Value time, boolean instants) {
-		String sql = (isPlain(time) && time.is(Kind.INSTANT) == instants) ? time.sql()
+		String sql = (TimeSql.isPlain(time) && time.is(Kind.INSTANT) == instants) ? time.sql()
 				: spelled(context, time, instants);
 		return "dqlite_microseconds(" + sql + (instants ? ", 'instant')" : ", 'wall')");
 	}
 
 	private static String spelled(Context context, Value time, boolean instants) {
 		return instants ? CalendarTimes.utc(context, time) : CalendarTimes.wall(context, time);
-	}
-
-	/**
-	 * Return whether a time is held as in a column. Literals, parameters and the clock
-	 * have rules of their own.
-	 */
-	private static boolean isPlain(Value time) {
-		return (time.is(Kind.TIMESTAMP) || time.is(Kind.INSTANT) || time.is(Kind.DATE)) && time.is(Form.STORED)
-				&& time.known() == null && !time.isClock();
 	}
 
 }

@@ -108,8 +108,8 @@ public final class DialectCalls {
 		add("JSON_AGG JSONB_AGG", DialectCalls::jsonList);
 		add("JSONB_CONTAINS", (call) -> JsonOperators.contains(call.context, call.call, call.arguments.get(0),
 				call.arguments.get(1)));
-		add("JSONB_EXISTS",
-				(call) -> JsonOperators.exists(call.arguments.get(0), call.arguments.get(1).withSql(call.text(1))));
+		add("JSONB_EXISTS", (call) -> JsonOperators.exists(call.context, call.arguments.get(0),
+				call.arguments.get(1).withSql(call.text(1))));
 		add("JSONB_EXISTS_ANY JSONB_EXISTS_ALL", (call) -> JsonOperators.existsAmong(call.context,
 				call.arguments.get(0), call.arguments.get(1), call.name().endsWith("all")));
 		add("JSON_EXTRACT_PATH JSONB_EXTRACT_PATH JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH_TEXT",

@@ -34,6 +34,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.CalendarTimes;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeShortcuts;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 
@@ -117,11 +118,12 @@ public final class TimeCalls {
 		String field = unit();
 		Value time = ClockSql.precise(this.context, this.arguments.get(1));
 		boolean epoch = field.equals("epoch");
-		String sql = required((time.interval() != null) ? time.interval().field(field)
+		String general = required((time.interval() != null) ? time.interval().field(field)
 				: (time.is(Kind.TIME) && !Set.of("hour", "minute", "second").contains(field)) ? null
 						: epoch ? TimeFunctions.epoch(this.context, time)
 								: CalendarSql.field(CalendarTimes.wall(this.context, time), field),
 				field);
+		String sql = TimeShortcuts.field(this.context, time, field, general);
 		if (this.name.equals("date_part")) {
 			return result("CAST(" + sql + " AS REAL)");
 		}
@@ -157,6 +159,11 @@ public final class TimeCalls {
 
 	private Value truncate(String unit) throws SQLException {
 		Value time = ClockSql.precise(this.context, this.arguments.get(1));
+		Value start = truncated(time, unit);
+		return start.withSql(TimeShortcuts.truncated(this.context, time, unit, start.sql()));
+	}
+
+	private Value truncated(Value time, String unit) throws SQLException {
 		String wall = CalendarTimes.wall(this.context, time);
 		String sql = required(time.is(Kind.TIME) ? null : CalendarSql.truncated(wall, unit), unit);
 		if (time.is(Kind.INSTANT) && Set.of("hour", "minute", "second", "millisecond", "microsecond").contains(unit)) {
@@ -242,7 +249,7 @@ public final class TimeCalls {
 					"Use a timestamp and the fields that docs/functions.md lists, such as YYYY, MM, Mon, DD, HH24, MI, SS "
 							+ "and OF. Put other letters in double quotes, or format the value in the application");
 		}
-		return result(sql);
+		return result(TimeShortcuts.format(this.context, time, format, sql));
 	}
 
 	/**

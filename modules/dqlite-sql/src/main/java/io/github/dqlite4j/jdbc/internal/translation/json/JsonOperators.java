@@ -223,8 +223,9 @@ public final class JsonOperators {
 				+ ", '$.dqlite_repeated'".repeat(later.size() - 1) + ")";
 	}
 
-	public static Value exists(Value document, Value key) throws SQLException {
-		return Value.of(JsonSql.exists(operand(document), operand(key)), Kind.BOOLEAN);
+	public static Value exists(Context context, Value document, Value key) throws SQLException {
+		String general = JsonSql.exists(operand(JsonShortcuts.part(context, document)), operand(key));
+		return Value.of(JsonShortcuts.has(context, document, key, general), Kind.BOOLEAN);
 	}
 
 	public static Value existsAmong(Context context, Value document, Value keys, boolean all) throws SQLException {
@@ -269,7 +270,7 @@ public final class JsonOperators {
 			// json() is slow, and only needed to respell or refuse what is no standard
 			// text
 			return Value.of("coalesce(dqlite_json_contains(%1$s, %2$s), dqlite_json_contains(json(%1$s), json(%2$s)))"
-				.formatted(operand(JsonbTexts.withDigits(context, whole)),
+				.formatted(operand(JsonbTexts.withDigits(context, JsonShortcuts.part(context, whole))),
 						operand(JsonbTexts.withDigits(context, part))),
 					Kind.BOOLEAN);
 		}

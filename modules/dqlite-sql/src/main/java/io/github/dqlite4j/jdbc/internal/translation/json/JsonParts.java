@@ -73,7 +73,10 @@ public final class JsonParts {
 					context.isQueryOrWrite() ? part + " || ''" : part);
 		}
 		return context.hasPostgresRules()
-				? Value.of(text, SqlType.of(Kind.TEXT), Form.JSON_PART).around(Value.of(plain, Kind.UNKNOWN))
+				? Value
+					.of(JsonShortcuts.text(context, document, List.of(key), text), SqlType.of(Kind.TEXT),
+							Form.JSON_PART)
+					.around(Value.of(plain, Kind.UNKNOWN))
 				: Value.of(plain, SqlType.UNKNOWN, Form.JSON_PART).around(Value.of(text, Kind.TEXT));
 	}
 
@@ -87,7 +90,8 @@ public final class JsonParts {
 		Value document = given.is(Kind.JSON) ? readable(context, given)
 				: Value.of(given.sql(), JsonOperators.typeOfCall(function), Form.STORED).from(given.origin());
 		String sql = "(" + document.sql() + ")";
-		for (Value step : arguments.subList(1, arguments.size())) {
+		List<Value> steps = arguments.subList(1, arguments.size());
+		for (Value step : steps) {
 			String key = step.text();
 			sql = (key != null && key.matches("\\p{L}[-\\p{L}\\w ]*+")) ? "(" + sql + " -> " + step.sql() + ")"
 					: JsonSql.test(RepeatedOperands.inSubquery(document.withSql(sql)), "(" + RepeatedOperands
@@ -97,10 +101,11 @@ public final class JsonParts {
 		if (!function.endsWith("text")) {
 			return Value.of(sql, typeOfPart(document), Form.STORED);
 		}
-		return Value.of(context.target().hasForms() ? asText(document, sql)
-				: "CASE json_type(%1$s) WHEN 'text' THEN %1$s ->> '$' WHEN 'null' THEN NULL ELSE %1$s || '' END"
-					.formatted(sql),
-				Kind.TEXT);
+		return Value
+			.of(context.target().hasForms() ? JsonShortcuts.text(context, document, steps, asText(document, sql))
+					: "CASE json_type(%1$s) WHEN 'text' THEN %1$s ->> '$' WHEN 'null' THEN NULL ELSE %1$s || '' END"
+						.formatted(sql),
+					Kind.TEXT);
 	}
 
 	/**

@@ -39,6 +39,11 @@ public final class KnownIndexes {
 	 */
 	private final List<Expression> untranslated = new ArrayList<>();
 
+	/**
+	 * The signatures of all terms and conditions.
+	 */
+	private final List<String> signatures = new ArrayList<>();
+
 	private final Set<String> columns = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
 	private final Map<String, String> collations = new HashMap<>();
@@ -65,6 +70,7 @@ public final class KnownIndexes {
 			}
 		}
 		for (Expression part : parts) {
+			this.signatures.add(" " + Table.signature(part) + " ");
 			SqlTokens.all(part.place().text()).forEach((token) -> this.columns.add(token.name()));
 			if (StoredExpression.at(part.place()).original() == null) {
 				this.untranslated.add(part);
@@ -144,6 +150,17 @@ public final class KnownIndexes {
 	public boolean hasPart(String sql) {
 		String part = " " + Table.signature(sql) + " ";
 		return this.untranslated.stream().anyMatch((stored) -> (" " + Table.signature(stored) + " ").contains(part));
+	}
+
+	/**
+	 * Return whether SQL occurs in any term or condition of an index.
+	 */
+	boolean mentions(String sql) {
+		if (this.signatures.isEmpty()) {
+			return false;
+		}
+		String part = " " + Table.signature(sql) + " ";
+		return this.signatures.stream().anyMatch((stored) -> stored.contains(part));
 	}
 
 	/**

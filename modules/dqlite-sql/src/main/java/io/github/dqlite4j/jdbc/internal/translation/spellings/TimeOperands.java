@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.model.Value.Form;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeComparison;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeShortcuts;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 
@@ -134,8 +135,9 @@ public final class TimeOperands {
 
 	private String isOtherRow() {
 		Value rows = Objects.requireNonNull(this.subject);
-		return rows.is(Kind.INSTANT) ? TimeSql.isLocalInstant(rows.sql()) : this.context.isDefinition()
-				? "substr(" + rows.sql() + ", -1) = 'Z'" : PlainSqlite.hasZone(rows.sql());
+		return rows.is(Kind.INSTANT) ? TimeSql.isLocalInstant(this.context, rows)
+				: this.context.isDefinition() ? "substr(" + rows.sql() + ", -1) = 'Z'"
+						: TimeShortcuts.zoneTest(this.context, rows, true, PlainSqlite.hasZone(rows.sql()));
 	}
 
 	/**

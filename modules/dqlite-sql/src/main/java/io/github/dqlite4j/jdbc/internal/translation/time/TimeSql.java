@@ -73,6 +73,15 @@ public final class TimeSql {
 	}
 
 	/**
+	 * Return whether a time is held as in a column. Literals, parameters and the clock
+	 * have rules of their own.
+	 */
+	public static boolean isPlain(Value time) {
+		return (time.is(Kind.TIMESTAMP) || time.is(Kind.INSTANT) || time.is(Kind.DATE)) && time.is(Form.STORED)
+				&& time.known() == null && !time.isClock();
+	}
+
+	/**
 	 * Return whether a value is a column of timestamps in a query or write.
 	 */
 	public static boolean isRowOfStatement(Context context, Value value) {
@@ -106,7 +115,7 @@ public final class TimeSql {
 		String converted = context.backend().convert(sql, value.kind().name().toLowerCase(Locale.ROOT), -1, null);
 		return value.optional()
 			.withSql((value.is(Kind.INSTANT) && value.column() != null)
-					? "iif(" + isLocalInstant(sql) + ", " + sql + ", " + converted + ")" : converted);
+					? "iif(" + isLocalInstant(context, value) + ", " + sql + ", " + converted + ")" : converted);
 	}
 
 	/**
@@ -142,8 +151,9 @@ public final class TimeSql {
 	 * Return the test for a value in a column of instants that an earlier release has
 	 * stored as a local time.
 	 */
-	public static String isLocalInstant(String column) {
-		return column + " GLOB '????-??-?? ??:??:??.???[0-9]????[0-9]'";
+	public static String isLocalInstant(Context context, Value column) {
+		return TimeShortcuts.zoneTest(context, column, false,
+				column.sql() + " GLOB '????-??-?? ??:??:??.???[0-9]????[0-9]'");
 	}
 
 }
