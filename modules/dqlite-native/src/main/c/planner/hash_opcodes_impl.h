@@ -5,8 +5,11 @@
 
 #include "hash_table_impl.h"
 
-/* If hardly any group has a second row after so many, more of them would only add the cost of the table to that of the sort. */
-enum { HASH_TRIAL_GROUPS = 64 * 1024, HASH_LEAST_REPEATS = HASH_TRIAL_GROUPS / 16 };
+/*
+ * If hardly any group has a second row after so many, the table would only add its cost to that of the sort, and takes no more rows.
+ * Rows in random order pass this trial if they have up to a quarter of a million groups.
+ */
+enum { HASH_TRIAL_GROUPS = 16 * 1024, HASH_LEAST_REPEATS = HASH_TRIAL_GROUPS / 32 };
 
 /* The registers of a GROUP BY. It is the array of integers in P4 of HashGroup. */
 struct group_layout {
@@ -22,10 +25,11 @@ struct group_layout {
 	u32 distinct_functions;
 };
 
-/* Of a cursor. A b-tree uses only the first two fields. */
+/* Of a cursor. A b-tree uses only the first three fields. */
 struct cursor_hash {
 	struct hash_table table;
 	const KeyInfo *collations; /* for hashKeyPrepare */
+	bool is_copy;              /* of the whole b-tree of an IN */
 	struct group_layout layout;
 	u64 *group; /* the key of the one whose accumulators are in the registers, or NULL */
 	enum hash_outcome step; /* whether that was found or added, while the scan is in the step */
@@ -104,6 +108,7 @@ static void hashForget(VdbeCursor *btree)
 {
 	assert(btree->eCurType == CURTYPE_BTREE);
 	hashTableEmpty(&btree->pHash->table);
+	btree->pHash->is_copy = false;
 }
 
 static enum hash_outcome hashUnprepared(int rc)
@@ -158,8 +163,8 @@ static inline void hashMakeRowPlain(Mem *row, u32 columns)
 
 static SQLITE_NOINLINE enum hash_outcome hashAddGroup(struct cursor_hash *hash, const struct hash_key *key, sqlite3 *db)
 {
-	hash->table.is_full |= hash->waiting_groups == HASH_TRIAL_GROUPS && hash->repeats < HASH_LEAST_REPEATS;
-	if (!hashTableAdmits(&hash->table, key)) {
+	hash->takes_rows = hash->waiting_groups != HASH_TRIAL_GROUPS || hash->repeats >= HASH_LEAST_REPEATS;
+	if (!hash->takes_rows || !hashTableAdmits(&hash->table, key)) {
 		return HASH_PASSED;
 	}
 	hash->group = hashTableInsert(&hash->table, key, hashAccumulatorCount(hash));

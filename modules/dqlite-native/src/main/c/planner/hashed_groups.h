@@ -32,6 +32,8 @@
  * The values that an aggregate with DISTINCT has seen during the scan are in the same table, in a scope of their group.
  */
 
+#include <stdbool.h>
+
 struct VdbeCursor;
 struct sqlite3_value;
 
@@ -65,5 +67,14 @@ static enum hash_outcome hashStepped(struct VdbeCursor *sorter, struct sqlite3_v
 static enum hash_outcome hashResume(struct VdbeCursor *sorter, struct sqlite3_value *registers, int key);
 static void hashForget(struct VdbeCursor *btree);
 static void hashClose(struct VdbeCursor *cursor);
+
+/* hashed_lists_impl.h. The search answers -1 if it leaves the key to the b-tree. */
+static void hashCodeSearch(Parse *parse, int kind_of_btree);
+static int hashSearch(struct VdbeCursor *btree, struct sqlite3_value *values, int count, int *is_found);
+
+/* hash_costs_impl.h */
+static void hashPlanGroups(Parse *parse, Select *select, const AggInfo *info, const SelectDest *destination, bool is_sorted_later);
+static LogEst hashCostOfSorting(const WhereInfo *where, LogEst rows, LogEst cost_of_sort);
+static LogEst hashCostOfLookups(const WhereInfo *where, LogEst cost);
 
 #endif

@@ -10,7 +10,9 @@
 #include "limit_costs_impl.h"
 
 /* Hashes */
+#include "hash_costs_impl.h"
 #include "hash_programs_impl.h"
+#include "hashed_lists_impl.h"
 
 /* Statistics */
 

@@ -1,4 +1,4 @@
-/* GROUP BY and DISTINCT by hash (sqlite-edits/hashed-groups.pl) */
+/* GROUP BY, DISTINCT and IN by hash (hashed-groups.pl, hashed-lists.pl and hash-costs.pl in sqlite-edits) */
 
 #include <sqlite3.h>
 #include <stdio.h>
@@ -258,6 +258,8 @@ static const char *random_value(struct random *random)
 	static const char *const values[] = {
 		"t.a", "t.b", "t.a", "t.b", "c", "n", "r", "x", "x", "v", "id", "t.a + b", "b % 3", "c COLLATE RTRIM", "n COLLATE BINARY", "json_array(t.a)",
 		"iif(b % 2, t.a, v)", "zeroblob(t.a)", "7 + 0", "coalesce(x, r)", "(SELECT max(y) FROM u AS w WHERE w.a = t.a)", "b IN (SELECT k FROM u)",
+		"x IN (SELECT x FROM t AS w WHERE w.id % 4 = 0)", "n NOT IN (SELECT c FROM t AS w WHERE w.id < 40 AND c NOTNULL)",
+		"(c, t.a) IN (SELECT x, v FROM t AS w WHERE w.id < 50)", "iif(x IN (0, 1.0, 'a', x'31', 9007199254740993), 3, 4)",
 		"(SELECT count(DISTINCT y) FROM u AS w WHERE w.k < t.b GROUP BY w.a % 2)",
 	};
 	return ONE_OF(values);
@@ -282,7 +284,7 @@ static void append_select(struct random *random, sqlite3_str *sql)
 {
 	static const char *const sources[] = {
 		"t", "t", "t", "t WHERE b > 9", "t WHERE a = 3", "t WHERE a > 4 OR b < 5", "t WHERE b < 0", "t JOIN u ON u.a = t.a",
-		"u LEFT JOIN t ON t.a = u.a", "t RIGHT JOIN u ON t.a = u.a", "u FULL JOIN t ON t.b = u.k", "(SELECT * FROM t LIMIT 999) AS t",
+		"t WHERE +x IN (SELECT y FROM u)", "u LEFT JOIN t ON t.a = u.a", "t RIGHT JOIN u ON t.a = u.a", "u FULL JOIN t ON t.b = u.k", "(SELECT * FROM t LIMIT 999) AS t",
 		"u LEFT JOIN (SELECT id, a, b, c, n, r, 5 AS x, v FROM t) AS t ON t.a = u.a",
 		"(SELECT id, a, b, c, n, r, json_array(a) AS x, v FROM t UNION ALL SELECT * FROM t LIMIT 999) AS t",
 		"(SELECT t.id, a, b, c, n, r, e.value AS x, v FROM t, json_each('[[1], 2.0]') AS e) AS t",
@@ -380,6 +382,66 @@ TEST(only_the_first_row_of_a_group_is_sorted)
 	tear_down();
 }
 
+TEST(in_searches_a_hash_once_that_pays)
+{
+	static const char *const queries[] = {
+		"SELECT sum(i) FROM t WHERE k IN ('1', '3', '5', '77')",
+		"SELECT sum(k NOT IN (SELECT nullif(k, '') FROM t WHERE i < 6)) FROM t",
+	};
+	set_up();
+	create_numbers(5000);
+	run("CREATE TABLE t (i, k TEXT COLLATE dqlite_unicode); INSERT INTO t SELECT i, i % 10 FROM numbers");
+	for (size_t i = 0; i < COUNT_OF(queries); i++) {
+		comparisons = 0;
+		const struct answer expected = ask_without_hashes(queries[i]);
+		assert(comparisons > 5000);
+		comparisons = 0;
+		expect(expected, ask(queries[i]), queries[i]);
+		assert(comparisons < 150);
+	}
+	memory.room = 0;
+	ask("SELECT sum(i) FROM numbers WHERE i < 100 AND +i IN (SELECT -i FROM numbers UNION ALL SELECT i FROM t)");
+	assert(memory.refusals == 0);
+	ask("SELECT sum(i) FROM numbers WHERE i < 100 AND +i IN (SELECT i FROM t WHERE i < 100)");
+	assert(memory.refusals == 1);
+	tear_down();
+}
+
+static bool scans_an_index(const char *query)
+{
+	char *sql = sqlite3_mprintf("EXPLAIN QUERY PLAN %s", query);
+	sqlite3_stmt *plan = prepare(sql);
+	bool scans = false;
+	while (sqlite3_step(plan) == SQLITE_ROW) {
+		scans |= sqlite3_strglob("SCAN t USING *INDEX*", (const char *)sqlite3_column_text(plan, 3)) == 0;
+	}
+	sqlite3_finalize(plan);
+	sqlite3_free(sql);
+	return scans;
+}
+
+TEST(few_groups_need_no_ordered_scan)
+{
+	set_up();
+	create_numbers(5000);
+	run("CREATE TABLE t (few, many, folded COLLATE NOCASE, v); INSERT INTO t SELECT i % 50, i, i % 50 || '', i FROM numbers;"
+	    "CREATE INDEX by_few ON t (few); CREATE INDEX by_many ON t (many); CREATE INDEX by_folded ON t (folded)");
+	assert(scans_an_index("SELECT few, sum(v) FROM t GROUP BY few"));
+	run("ANALYZE");
+	assert(!scans_an_index("SELECT few, sum(v) FROM t GROUP BY few ORDER BY few"));
+	assert(!scans_an_index("SELECT few, sum(v) FROM t GROUP BY few ORDER BY 2 LIMIT 3"));
+
+	assert(scans_an_index("SELECT few, count(*) FROM t GROUP BY few"));
+	assert(scans_an_index("SELECT few, sum(v) FROM t GROUP BY few ORDER BY few LIMIT 3"));
+	assert(scans_an_index("SELECT * FROM (SELECT few, sum(v) FROM t GROUP BY few) LIMIT 3"));
+	assert(scans_an_index("SELECT few, group_concat(v) FROM t GROUP BY few"));
+	assert(scans_an_index("SELECT many, sum(v) FROM t GROUP BY many"));
+	assert(scans_an_index("SELECT folded, sum(v) FROM t GROUP BY folded"));
+	use_hashes(false);
+	assert(scans_an_index("SELECT few, sum(v) FROM t GROUP BY few"));
+	tear_down();
+}
+
 TEST(foreign_aggregates_have_one_accumulator_at_a_time)
 {
 	set_up();
@@ -395,9 +457,9 @@ TEST(foreign_aggregates_have_one_accumulator_at_a_time)
 TEST(unique_keys_stop_filling_the_table)
 {
 	set_up();
-	create_numbers(70000);
-	assert(ask("SELECT dqlite_trace(i) FROM numbers GROUP BY -i").rows == 70000);
-	assert(most_open_accumulators <= 65536 + 1);
+	create_numbers(20000);
+	assert(ask("SELECT dqlite_trace(i) FROM numbers GROUP BY -i").rows == 20000);
+	assert(most_open_accumulators <= 16384 + 1);
 	most_open_accumulators = 0;
 	tear_down();
 }
@@ -413,6 +475,7 @@ TEST(hashes_stay_within_their_room)
 		"SELECT count(DISTINCT i), count(DISTINCT -i) FROM numbers GROUP BY i % 50",
 		"SELECT count(DISTINCT i), count(DISTINCT i || ''), count(DISTINCT -i) FROM numbers",
 		"SELECT sum(i), count(*) FROM numbers GROUP BY i / 2",
+		"SELECT sum(i) FROM numbers WHERE +i IN (SELECT i + 7 FROM numbers)",
 	};
 	set_up();
 	create_numbers(10000);
@@ -430,6 +493,7 @@ TEST(hashes_stay_within_their_room)
 TEST(subqueries_and_triggers_begin_each_run_with_an_empty_table)
 {
 	static const char query[] = "SELECT (SELECT group_concat(total) FROM (SELECT sum(DISTINCT i % 7) AS total FROM numbers WHERE i < o.i GROUP BY i % 9)),"
+				    " (SELECT sum(i) FROM (SELECT i FROM numbers UNION ALL SELECT 1 LIMIT 99) WHERE i IN (o.i, o.i + 1, o.i + 2)),"
 				    " (SELECT count(DISTINCT i / 2) FROM numbers WHERE i > o.i) FROM numbers AS o";
 	set_up();
 	create_numbers(60);
@@ -482,6 +546,7 @@ TEST(each_allocation_for_a_hash_may_fail)
 		"SELECT c, dqlite_trace(a), count(DISTINCT x), total(r) FROM t GROUP BY b % 20, zeroblob(a > 2)",
 		"SELECT b, c, max(r) FILTER (WHERE a > 1), dqlite_trace(DISTINCT zeroblob(a)) FROM t GROUP BY b",
 		"SELECT DISTINCT x, zeroblob(a) FROM t",
+		"SELECT zeroblob(a) IN (SELECT zeroblob(b * b * b % 3001) FROM t) FROM t",
 	};
 	set_up();
 	create_odd_tables(random, 50);
