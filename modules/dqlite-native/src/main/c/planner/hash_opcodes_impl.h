@@ -35,6 +35,7 @@ struct cursor_hash {
 	enum hash_outcome step; /* whether that was found or added, while the scan is in the step */
 	const int64_t *meter; /* valid during the scan, which never leaves its thread */
 	i64 meter_before_step;
+	i64 allocated_by_steps;
 	u32 waiting_groups; /* that were not resumed yet */
 	u64 repeats;
 	bool takes_rows;
@@ -243,7 +244,10 @@ static SQLITE_NOINLINE enum hash_outcome hashStepped(VdbeCursor *sorter, Mem *re
 	struct cursor_hash *hash = sorter->pHash;
 	const enum hash_outcome outcome = hash != NULL ? hash->step : HASH_PASSED;
 	if (outcome != HASH_PASSED) {
-		hash->table.size += *hash->meter - hash->meter_before_step;
+		/* A step can also free what no step of this table has allocated, such as a value from the last run of a subquery. */
+		const i64 growth = MAX(*hash->meter - hash->meter_before_step, -hash->allocated_by_steps);
+		hash->allocated_by_steps += growth;
+		hash->table.size += growth;
 		hashSwapAccumulators(hash, registers);
 		sqlite3VdbeMemSetInt64(&registers[hash->layout.used], 0);
 		hash->group = NULL;

@@ -308,6 +308,7 @@ static bool hashTableDouble(struct hash_table *table)
 
 static u64 *hashTableAllocate(struct hash_table *table, size_t words)
 {
+	assert(table->size >= (i64)sizeof *table);
 	if (words > table->unused_words) {
 		const size_t chunk_words = MAX(words, (size_t)MIN(table->size / 4, HASH_LARGEST_CHUNK) / 8);
 		struct hash_chunk *chunk = sqlite3Malloc(sizeof *chunk + (u64)chunk_words * 8);

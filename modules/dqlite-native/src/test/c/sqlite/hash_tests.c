@@ -512,6 +512,16 @@ TEST(subqueries_and_triggers_begin_each_run_with_an_empty_table)
 	tear_down();
 }
 
+TEST(step_may_free_more_than_its_table_has)
+{
+	static const char query[] = "SELECT (SELECT sum(size) FROM (SELECT max(length(printf('%.*c', iif(o.i = 1, 100000, 1 + n.i), 'x'))) AS size"
+				    " FROM numbers AS n GROUP BY n.i % 30)) FROM numbers AS o WHERE i < 3";
+	set_up();
+	create_numbers(60);
+	expect(ask_without_hashes(query), ask(query), query);
+	tear_down();
+}
+
 static int interrupts(void *steps)
 {
 	return --*(int *)steps <= 0;
