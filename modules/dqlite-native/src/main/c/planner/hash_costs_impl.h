@@ -11,6 +11,7 @@
 /* All of these are LogEst. SQLite counts 3 for a row of a table's scan. */
 enum {
 	HASH_MOST_PLANNED_GROUPS = 160, /* 65,536 */
+	HASH_FEWEST_PLANNED_ROWS = 33,  /* 10 in each group. With fewer, an index that follows the table's order is faster. */
 	HASH_COST_OF_ROW = 16,          /* 3 */
 	HASH_DEARER_LOOKUPS = 16,       /* Rows in the order of an index take at least three times what SQLite expects. */
 };
@@ -39,7 +40,7 @@ static LogEst hashValuesOf(const Table *table, int column)
 	return MAX(values, 0);
 }
 
-/* Returns 0 unless each term is a column that the hash takes, and the statistics promise few groups. */
+/* Returns 0 unless each term is a column that the hash takes, and the statistics promise few groups of many rows. */
 static LogEst hashFewGroups(Parse *parse, const Select *select)
 {
 	const ExprList *terms = select->pGroupBy;
@@ -48,6 +49,7 @@ static LogEst hashFewGroups(Parse *parse, const Select *select)
 	for (int from = 0; from < select->pSrc->nSrc; from++) {
 		const SrcItem *source = &select->pSrc->a[from];
 		const Table *table = source->pSTab;
+		const int terms_before = known_terms;
 		int values = 0;
 		for (int i = 0; i < terms->nExpr && (table->tabFlags & TF_HasStat1) != 0; i++) {
 			const Expr *term = sqlite3ExprSkipCollate(terms->a[i].pExpr);
@@ -57,7 +59,10 @@ static LogEst hashFewGroups(Parse *parse, const Select *select)
 				known_terms++;
 			}
 		}
-		groups += MIN(values, MAX(table->nRowLogEst, 0));
+		if (known_terms > terms_before && values + HASH_FEWEST_PLANNED_ROWS > table->nRowLogEst) {
+			return 0;
+		}
+		groups += values;
 	}
 	return known_terms == terms->nExpr && groups <= HASH_MOST_PLANNED_GROUPS ? (LogEst)groups : 0;
 }

@@ -424,7 +424,7 @@ TEST(few_groups_need_no_ordered_scan)
 {
 	set_up();
 	create_numbers(5000);
-	run("CREATE TABLE t (few, many, folded COLLATE NOCASE, v); INSERT INTO t SELECT i % 50, i, i % 50 || '', i FROM numbers;"
+	run("CREATE TABLE t (few, many, folded COLLATE NOCASE, v); INSERT INTO t SELECT i % 50, i / 8, i % 50 || '', i FROM numbers;"
 	    "CREATE INDEX by_few ON t (few); CREATE INDEX by_many ON t (many); CREATE INDEX by_folded ON t (folded)");
 	assert(scans_an_index("SELECT few, sum(v) FROM t GROUP BY few"));
 	run("ANALYZE");
