@@ -2,6 +2,7 @@ package io.github.dqlite4j.benchmarks.wide;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -77,6 +78,9 @@ record WideOptions(@Nullable String script, boolean single, List<Integer> sizes,
 		if (entries.isEmpty()) {
 			throw Arguments.invalid("--rows", String.join(",", texts), "a part of the name of a row in these groups");
 		}
+		// concurrent writers leave other keys on each side, which a later reader would
+		// see
+		entries.sort(Comparator.comparing(Entry::group).thenComparing((entry) -> entry.kind().check() != null));
 		return entries;
 	}
 
