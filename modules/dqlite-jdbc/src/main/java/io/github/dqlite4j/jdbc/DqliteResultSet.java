@@ -305,7 +305,11 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	@Override
 	public @Nullable Timestamp getTimestamp(int column, @Nullable Calendar calendar) throws SQLException {
-		Instant instant = instant(column);
+		return timestamp(column, instant(column), calendar);
+	}
+
+	private @Nullable Timestamp timestamp(int column, @Nullable Instant instant, @Nullable Calendar calendar)
+			throws SQLException {
 		RowBatch row = value(column);
 		return ruleOfTimes(column).choose(
 				() -> (instant != null) ? Timestamp.from(instant)
@@ -326,7 +330,8 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 			return array(column);
 		}
 		Instant instant = instant(column);
-		Object typed = (instant != null) ? getTimestamp(column) : TypedValues.decimal(type(column), row, column - 1);
+		Object typed = (instant != null) ? timestamp(column, instant, null)
+				: TypedValues.decimal(type(column), row, column - 1);
 		return (typed != null) ? typed : switch (row.type(column - 1)) {
 			case NULL -> null;
 			case INTEGER -> number(row.getLong(column - 1), column);

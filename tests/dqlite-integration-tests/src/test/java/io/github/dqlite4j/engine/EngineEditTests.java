@@ -284,6 +284,32 @@ class EngineEditTests {
 	}
 
 	/**
+	 * current-names: each leader has prepared the statement before the table changes.
+	 */
+	@Test
+	void preparedStarHasTheNewColumnsOnTheNextLeader() throws Exception {
+		ClusterProcesses cluster = this.nodes.cluster();
+		cluster.awaitVoters();
+		Sql.execute(cluster.url("app"), "create table t (id int primary key); insert into t values (1)");
+		try (Connection connection = DriverManager.getConnection(cluster.url("app"));
+				PreparedStatement star = connection.prepareStatement("select * from t")) {
+			for (int columns = 1; columns <= 4; columns++) {
+				for (int i = 0; i < 5; i++) {
+					try (ResultSet rows = star.executeQuery()) {
+						assertThat(rows.next()).isTrue();
+						assertThat(rows.getMetaData().getColumnCount()).isEqualTo(columns);
+						assertThat(rows.getObject(columns)).isEqualTo(columns);
+					}
+				}
+				Sql.execute(cluster.url("app"), "alter table t add c%1$d int default %1$d".formatted(columns + 1));
+				if (columns == 2) {
+					cluster.transferLeadershipTo(cluster.followers().getFirst());
+				}
+			}
+		}
+	}
+
+	/**
 	 * large-batches: otherwise these rows cost more than 2,000 thread switches.
 	 */
 	@Test

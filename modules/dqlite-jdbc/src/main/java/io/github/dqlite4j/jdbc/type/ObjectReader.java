@@ -106,7 +106,7 @@ public final class ObjectReader {
 	 */
 	@SuppressWarnings("unchecked")
 	public static <T> @Nullable T read(ResultSet results, RowBatch row, int column, Class<T> type) throws SQLException {
-		Reader reader = READERS.get(MethodType.methodType(type).wrap().returnType());
+		Reader reader = READERS.get(type.isPrimitive() ? MethodType.methodType(type).wrap().returnType() : type);
 		if (reader == null && !type.isEnum()) {
 			throw SqlExceptions.unsupported("Reading a value as " + type.getName());
 		}

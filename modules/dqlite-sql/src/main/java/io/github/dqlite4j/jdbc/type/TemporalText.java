@@ -48,16 +48,21 @@ public final class TemporalText {
 	 */
 	public static String of(TemporalAccessor value) {
 		if (value.isSupported(ChronoField.INSTANT_SECONDS)) {
-			return DATE_TIME.format(Instant.from(value).atOffset(ZoneOffset.UTC)) + "Z";
+			return format(LocalDateTime.ofInstant(Instant.from(value), ZoneOffset.UTC), true);
 		}
 		boolean date = value.isSupported(ChronoField.EPOCH_DAY);
 		if (!value.isSupported(ChronoField.NANO_OF_DAY)) {
 			return date ? LocalDate.from(value).toString() : value.toString();
 		}
 		if (date) {
-			return DATE_TIME.format(value);
+			return format(LocalDateTime.from(value), false);
 		}
 		return TIME.format(value) + (value.isSupported(ChronoField.OFFSET_SECONDS) ? ZoneOffset.from(value) : "");
+	}
+
+	private static String format(LocalDateTime time, boolean instant) {
+		String stored = StoredTimestamps.format(time, instant);
+		return (stored != null) ? stored : DATE_TIME.format(time) + (instant ? "Z" : "");
 	}
 
 	/**
@@ -67,7 +72,8 @@ public final class TemporalText {
 	 * @throws DateTimeException if it is neither a date nor a time
 	 */
 	public static Parts parse(String text) {
-		return new TemporalScanner(text).scan();
+		Parts stored = StoredTimestamps.parse(text);
+		return (stored != null) ? stored : new TemporalScanner(text).scan();
 	}
 
 	/**

@@ -7,7 +7,9 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Random;
+import java.util.function.Supplier;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +33,41 @@ class TemporalTextTests {
 		assertThat(TemporalText.of(Instant.ofEpochSecond(-1, 999_999_999))).isEqualTo("1969-12-31 23:59:59.999999999Z");
 		assertThat(TemporalText.of(OffsetTime.of(1, 2, 3, 0, ZoneOffset.ofHoursMinutes(-3, -30))))
 			.isEqualTo("01:02:03.000000000-03:30");
+	}
+
+	@Test
+	void storedSpellingIsWrittenAsByAFormatter() {
+		DateTimeFormatter formatter = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSSSSSSSS");
+		Random random = new Random(1);
+		for (int i = 0; i < 5_000; i++) {
+			int year = (i % 2 == 0) ? random.nextInt(10_000) : new int[] { -1, 0, 9, 9999, 10_000 }[i % 5];
+			LocalDateTime time = LocalDate.ofYearDay(year, 1 + random.nextInt(365))
+				.atTime(LocalTime.ofSecondOfDay(random.nextInt(86_400)))
+				.withNano(random.nextInt(1_000_000_000) >> random.nextInt(31));
+			assertThat(TemporalText.of(time)).isEqualTo(formatter.format(time));
+			assertThat(TemporalText.of(time.toInstant(ZoneOffset.UTC))).isEqualTo(formatter.format(time) + "Z");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "2024-02-29 23:59:59.123456789", "0000-10-31 10:00:09.000000001Z" })
+	void textsNearTheStoredSpellingAreReadAsByTheScanner(String stored) {
+		for (int i = 0; i < stored.length(); i++) {
+			for (char other : "0239/:-+. TZz".toCharArray()) {
+				String text = stored.substring(0, i) + other + stored.substring(i + 1);
+				assertThat(outcome(() -> TemporalText.parse(text))).as(text)
+					.isEqualTo(outcome(() -> new TemporalScanner(text).scan()));
+			}
+		}
+	}
+
+	private static Object outcome(Supplier<TemporalText.Parts> parsing) {
+		try {
+			return parsing.get();
+		}
+		catch (DateTimeException ex) {
+			return ex.toString();
+		}
 	}
 
 	@Test
