@@ -19,6 +19,7 @@ struct PlanAssumption {
 	KeyInfo *key;
 	char affinity;
 	PatternUse pattern;
+	void *detail;
 	int count;
 	int parameters[];
 };
@@ -38,6 +39,7 @@ static void planAssumptionsDelete(sqlite3 *db, PlanAssumption *first)
 		PlanAssumption *next = first->next;
 		sqlite3ValueFree(first->constant);
 		sqlite3DbFree(db, first->indexName);
+		sqlite3DbFree(db, first->detail);
 		sqlite3KeyInfoUnref(first->key);
 		sqlite3DbFree(db, first);
 		first = next;

@@ -14,7 +14,11 @@
 #include "hash_programs_impl.h"
 #include "hashed_lists_impl.h"
 
-/* Statistics */
+/* Statistics, each file on those before it */
+#include "column_summary_impl.h"
+#include "answer_classes_impl.h"
+#include "term_estimates_impl.h"
+#include "loop_estimates_impl.h"
 
 /* The switch for tests */
 #include "planner_edits_impl.h"

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.node.internal.transport.NodeSession;
@@ -41,9 +42,32 @@ final class DatabaseStatistics {
 
 	private static final Duration LONG_TRANSACTION = Duration.ofMillis(500);
 
+	/**
+	 * A table that has grown by this factor is measured without a rest, and its summaries
+	 * are written without a pause. That can't happen often.
+	 */
+	private static final double GROWTH = 4.0 / 3;
+
+	/**
+	 * The rows that a table must gain beyond that.
+	 */
+	private static final int SLIGHT_GROWTH = 100;
+
+	/**
+	 * The values of a queue change all the time. So each write that has no other reason
+	 * doubles the pause before the next, from this one up to {@link #LONGEST_IDLE_REST}.
+	 */
+	private static final Duration FIRST_DRIFT_PAUSE = Duration.ofSeconds(10);
+
+	/**
+	 * Selects the name and the definitions of each table, and whether its columns are
+	 * sampled. The queries of our own tables are written for SQLite's assumptions.
+	 */
 	private static final String TABLES = """
-			SELECT tbl_name, group_concat(sql) FROM sqlite_schema WHERE type IN ('table', 'index')
-			AND tbl_name IN (SELECT name FROM pragma_table_list WHERE type = 'table' AND name NOT GLOB 'sqlite_*')
+			WITH plain AS MATERIALIZED (SELECT name, wr FROM pragma_table_list WHERE type = 'table' AND name NOT GLOB 'sqlite_*')
+			SELECT tbl_name, group_concat(sql), iif(tbl_name GLOB 'vc_*' OR tbl_name GLOB 'dqlite_*'
+			OR tbl_name IN (SELECT name FROM plain WHERE wr), 'no', 'yes')
+			FROM sqlite_schema WHERE type IN ('table', 'index') AND tbl_name IN (SELECT name FROM plain)
 			GROUP BY tbl_name""";
 
 	private final DatabaseName name;
@@ -55,6 +79,12 @@ final class DatabaseStatistics {
 	private long updatedAtIndex = -1;
 
 	private int attempts;
+
+	private long driftPause;
+
+	private long driftWrittenAt;
+
+	private boolean driftWaits;
 
 	DatabaseStatistics(DatabaseName name, LongSupplier nanoClock) {
 		this.name = name;
@@ -71,15 +101,65 @@ final class DatabaseStatistics {
 		session.open(this.name, LONG_TRANSACTION);
 		StoredStatistics stored = StoredStatistics.read(session);
 		measure(session, logIndex);
-		Map<String, TableStatistics> changes = changes(stored);
-		if (changes.isEmpty() || write(session, stored, changes)) {
+		if (!areWanted(stored) || replace(session, stored)) {
 			this.updatedAtIndex = logIndex;
 			this.attempts = 0;
 		}
 	}
 
+	/**
+	 * Write what must be written now, and return whether nothing has prevented that.
+	 */
+	private boolean replace(NodeSession session, StoredStatistics stored) throws IOException {
+		Map<String, TableStatistics> changes = changes(stored);
+		Map<String, Map<String, ColumnSummary>> summaries = new HashMap<>();
+		changes.keySet().forEach((table) -> summaries.put(table, columnsOf(table)));
+		this.tables.forEach((table, measured) -> {
+			if (hasGrown(measured.columns, stored.columnsOf(table))) {
+				summaries.put(table, measured.columns);
+			}
+		});
+		boolean isOnlyDrift = summaries.isEmpty();
+		Stream.concat(this.tables.keySet().stream(), stored.columns().keySet().stream())
+			.filter((table) -> differ(columnsOf(table), stored.columnsOf(table)))
+			.forEach((table) -> summaries.put(table, columnsOf(table)));
+		this.driftWaits = isOnlyDrift && !summaries.isEmpty() && !mayWriteDrift();
+		if (summaries.isEmpty() || this.driftWaits) {
+			return true;
+		}
+		boolean isWritten = write(session, stored, stored.replacing(changes, summaries));
+		if (isWritten && isOnlyDrift) {
+			this.driftPause = Math.clamp(2 * this.driftPause, FIRST_DRIFT_PAUSE.toNanos(), LONGEST_IDLE_REST.toNanos());
+			this.driftWrittenAt = this.nanoClock.getAsLong();
+		}
+		return isWritten;
+	}
+
+	private boolean mayWriteDrift() {
+		return this.driftPause == 0 || this.nanoClock.getAsLong() - this.driftWrittenAt >= this.driftPause;
+	}
+
+	private Map<String, ColumnSummary> columnsOf(String table) {
+		Measured measured = this.tables.get(table);
+		return (measured != null) ? measured.columns : Map.of();
+	}
+
+	private static boolean hasGrown(Map<String, ColumnSummary> columns, Map<String, ColumnSummary> earlier) {
+		return columns.entrySet().stream().anyMatch((column) -> {
+			ColumnSummary old = earlier.get(column.getKey());
+			return old == null || column.getValue().rows() > GROWTH * old.rows() + SLIGHT_GROWTH;
+		});
+	}
+
+	private static boolean differ(Map<String, ColumnSummary> columns, Map<String, ColumnSummary> earlier) {
+		return columns.size() != earlier.size() || columns.entrySet().stream().anyMatch((column) -> {
+			ColumnSummary old = earlier.get(column.getKey());
+			return old == null || column.getValue().differsFrom(old);
+		});
+	}
+
 	boolean isDue(long logIndex) {
-		return logIndex != this.updatedAtIndex || this.attempts > 0
+		return logIndex != this.updatedAtIndex || this.attempts > 0 || this.driftWaits && mayWriteDrift()
 				|| this.tables.values().stream().anyMatch((table) -> isDue(table, logIndex));
 	}
 
@@ -92,15 +172,23 @@ final class DatabaseStatistics {
 		this.tables.keySet().retainAll(existing.stream().map((row) -> row.get(0)).collect(Collectors.toSet()));
 		for (List<String> row : existing) {
 			Measured table = this.tables.get(row.get(0));
-			if (table == null || !table.definitions.equals(row.get(1)) || isDue(table, logIndex)) {
+			TableMeasurement measurement = new TableMeasurement(session, row.get(0));
+			boolean isSampled = row.get(2).equals("yes");
+			long idSpan = isSampled ? measurement.idSpan() : 0;
+			if (table == null || !table.definitions.equals(row.get(1)) || isDue(table, logIndex)
+					|| idSpan > GROWTH * table.idSpan + SLIGHT_GROWTH) {
 				long start = this.nanoClock.getAsLong();
-				TableStatistics statistics = new TableMeasurement(session, row.get(0)).run();
+				long rows = measurement.count();
+				TableStatistics statistics = measurement.run(rows);
+				Map<String, ColumnSummary> columns = isSampled ? new ColumnSample(session, row.get(0)).summaries(rows)
+						: Map.of();
 				long rest = (this.nanoClock.getAsLong() - start) * REST_FACTOR;
-				if (table != null && table.statistics.equals(statistics)) {
+				if (table != null && table.statistics.equals(statistics) && !differ(columns, table.columns)) {
 					long longest = Math.min(rest * IDLE_FACTOR, LONGEST_IDLE_REST.toNanos());
 					rest = Math.max(rest, Math.min(2 * (start - table.start), longest));
 				}
-				this.tables.put(row.get(0), new Measured(statistics, row.get(1), logIndex, start, start + rest));
+				this.tables.put(row.get(0),
+						new Measured(statistics, columns, row.get(1), idSpan, logIndex, start, start + rest));
 			}
 		}
 	}
@@ -109,12 +197,14 @@ final class DatabaseStatistics {
 	 * SQLite takes a table without statistics for one of a million rows. So all tables
 	 * get them, or none.
 	 */
+	private boolean areWanted(StoredStatistics stored) {
+		return this.tables.values().stream().anyMatch((table) -> table.statistics.isLarge())
+				|| !stored.columns().isEmpty()
+				|| stored.tables().values().stream().anyMatch(TableStatistics::isAutomatic);
+	}
+
 	private Map<String, TableStatistics> changes(StoredStatistics stored) {
 		Map<String, TableStatistics> changes = new HashMap<>();
-		if (this.tables.values().stream().noneMatch((table) -> table.statistics.isLarge())
-				&& stored.tables().values().stream().noneMatch(TableStatistics::isAutomatic)) {
-			return changes;
-		}
 		this.tables.forEach((table, measured) -> {
 			if (measured.statistics.replaces(stored.of(table))) {
 				changes.put(table, measured.statistics);
@@ -129,10 +219,8 @@ final class DatabaseStatistics {
 		return changes;
 	}
 
-	private boolean write(NodeSession session, StoredStatistics stored, Map<String, TableStatistics> changes)
-			throws IOException {
+	private boolean write(NodeSession session, StoredStatistics stored, List<String> statements) throws IOException {
 		this.attempts++;
-		List<String> statements = stored.replacing(changes);
 		if (mustGiveWay(session)) {
 			return false;
 		}
@@ -165,8 +253,8 @@ final class DatabaseStatistics {
 		session.ask(Request.execute(sql, Parameters.NONE), Response.Result.class);
 	}
 
-	private record Measured(TableStatistics statistics, String definitions, long logIndex, long start,
-			long restsUntil) {
+	private record Measured(TableStatistics statistics, Map<String, ColumnSummary> columns, String definitions,
+			long idSpan, long logIndex, long start, long restsUntil) {
 
 	}
 

@@ -63,8 +63,26 @@ record TableMeasurement(NodeSession session, String table) {
 
 	private static final String NULLS = "SELECT count(*) FROM (SELECT 1 FROM %s INDEXED BY %s WHERE %s IS NULL LIMIT %s)";
 
-	TableStatistics run() throws IOException {
-		long rows = Math.max(LEAST_ROWS, number("SELECT count(*) FROM " + quote(this.table)));
+	long count() throws IOException {
+		return number("SELECT count(*) FROM " + quote(this.table));
+	}
+
+	/**
+	 * Return how many row IDs lie between the lowest and the highest one. That tells of
+	 * growth without counting.
+	 */
+	long idSpan() throws IOException {
+		return number(
+				"SELECT CAST(ifnull((SELECT max(_rowid_) FROM %1$s) - (SELECT min(_rowid_) FROM %1$s), 0) AS INTEGER)"
+					.formatted(quote(this.table)));
+	}
+
+	/**
+	 * Measure the indexes.
+	 * @param count the result of {@link #count}
+	 */
+	TableStatistics run(long count) throws IOException {
+		long rows = Math.max(LEAST_ROWS, count);
 		Map<String, String> byIndex = new HashMap<>();
 		Map<String, CommonValues> common = new HashMap<>();
 		byIndex.put(TableStatistics.TABLE, TableStatistics.stat(List.of(rows)));
@@ -79,7 +97,7 @@ record TableMeasurement(NodeSession session, String table) {
 			for (Map.Entry<Index, List<Long>> index : measured.entrySet()) {
 				long figure = index.getValue().get(1);
 				if (figure > ofKeys) {
-					common.put(index.getKey().name(), commonValues(index.getKey(), ofKeys, rows / LEAST_VALUES));
+					common.put(index.getKey().name(), commonValues(index.getKey(), ofKeys, rows / 2));
 					lower(index.getValue(), ofKeys);
 				}
 			}
@@ -90,7 +108,9 @@ record TableMeasurement(NodeSession session, String table) {
 
 	/**
 	 * A column with few values often has a rare one, which is the one that is looked up.
-	 * So it gets the highest figure of a key, and its common values are listed.
+	 * So it gets the highest figure of a key, and its common values are listed. One of
+	 * them may become rare too, so none is said to have so many rows that a scan would
+	 * win.
 	 */
 	private CommonValues commonValues(Index index, long least, long most) throws IOException {
 		List<String> term = index.terms().get(0);
@@ -183,7 +203,7 @@ record TableMeasurement(NodeSession session, String table) {
 		return Long.parseLong(this.session.texts("SELECT CAST((" + query + ") AS TEXT)", Parameters.NONE).get(0));
 	}
 
-	private static String quote(String name) {
+	static String quote(String name) {
 		return '"' + name.replace("\"", "\"\"") + '"';
 	}
 

@@ -1,12 +1,16 @@
 package io.github.dqlite4j.node.internal.statistics;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -155,7 +159,8 @@ class StatisticsTests {
 		createJobs(type, common, rare, index);
 		String year = " and made between '2025-01-01' and '2026-01-01'";
 		assertThat(plan("select * from job where state = " + rare + year)).contains("by_state");
-		assertThat(plan("select * from job where state = " + common + year)).contains("by_time");
+		assertThat(plan("select * from job where state = " + common + year.replace("2025-01", "2025-10")))
+			.contains("by_time");
 		assertThat(plan("select * from job join status s on s.code = state where s.open = true")).contains("by_state");
 		assertThat(plan("select * from job where state in (select code from status where open = true)"))
 			.contains("by_state");
@@ -169,15 +174,15 @@ class StatisticsTests {
 		createJobs("text", "'done'", "'new'", "(state)");
 		// the first row tells the index: the oldest job has the highest ID
 		try (PreparedStatement query = this.connection
-			.prepareStatement("select id from job where state = ? and made between '2025-01-01' and '2026-01-01'")) {
+			.prepareStatement("select id from job where state = ? and made between '2025-12-01' and '2026-01-01'")) {
 			for (int i = 0; i < 3; i++) {
-				assertThat(first(query, "new")).isEqualTo(1);
-				assertThat(first(query, "done")).isEqualTo(100_000);
+				assertThat(first(query, 1, "new")).isEqualTo(1);
+				assertThat(first(query, 1, "done")).isEqualTo(8928);
 			}
-			execute("update job set state = case when id between 50001 and 50010 then 'done' else 'new' end");
+			execute("update job set state = case when id between 5001 and 5010 then 'done' else 'new' end");
 			update();
-			assertThat(first(query, "new")).isEqualTo(100_000);
-			assertThat(first(query, "done")).isEqualTo(50_001);
+			assertThat(first(query, 1, "new")).isEqualTo(8928);
+			assertThat(first(query, 1, "done")).isEqualTo(5001);
 		}
 	}
 
@@ -213,6 +218,135 @@ class StatisticsTests {
 		assertThat(plan(MONTH)).contains("by_made");
 	}
 
+	@Test
+	void joinBeginsAtASmallTableWhoseFilterHasNoIndex() throws Exception {
+		createProducts();
+		String join = "select * from sale join product p on p.id = product_id where made >= '2025-01-01' and made < '2026-01-01' and ";
+		assertThat(List.of("p.name = 'p7'", "lower(p.name) in ('p7', 'p8')", "p.price < 0.5", "p.price = 0.3",
+				"p.wide between 1 and 1.2", "p.retired", "p.note is not null", "p.since < date '2020-01-05'",
+				"p.since between date '2020-02-01' and date '2020-02-01' + interval '3 days'",
+				"p.since < date '2020-02-01' - 28", "p.since > current_date + 30"))
+			.allSatisfy((filter) -> assertThat(plan(join + filter)).startsWith("[SCAN p, SEARCH sale"));
+		assertThat(List.of("p.name <> 'p7'", "p.price > 0.5", "not p.retired", "p.note is null", "p.since < now()"))
+			.allSatisfy((filter) -> assertThat(plan(join.replace("2025-01", "2025-12") + filter))
+				.startsWith("[SEARCH sale USING INDEX by_made"));
+	}
+
+	@Test
+	void narrowerRangeGetsItsIndexAlsoWithParameters() throws Exception {
+		insert(1, 10_000);
+		update();
+		// the first row tells the index: the oldest sale has the highest ID
+		try (PreparedStatement query = this.connection
+			.prepareStatement("select id from sale where made >= ? and id between ? and ? and mail <> ?")) {
+			for (int i = 0; i < 3; i++) {
+				query.setObject(1, LocalDateTime.of(2025, 12, 31, 0, 0));
+				query.setInt(2, 1);
+				query.setInt(3, 5000);
+				assertThat(first(query, 4, "")).isEqualTo(24);
+				query.setInt(3, 3);
+				query.setObject(1, LocalDateTime.of(2025, 6, 1, 0, 0));
+				assertThat(first(query, 4, "")).isEqualTo(1);
+			}
+		}
+	}
+
+	@Test
+	void summariesOfFormat1AreRead() throws Exception {
+		createProducts();
+		StoredStatistics stored;
+		try (NodeSession session = leaderSession();
+				InputStream fixture = getClass().getResourceAsStream("/statistics/column-1.sql")) {
+			session.open(this.database, Awaiting.DEADLINE);
+			int version = StoredStatistics.read(session).schemaVersion() + Parameters.SCHEMA_MARKS;
+			session.ask(Request.execute("BEGIN; DELETE FROM sqlite_stat4 WHERE tbl = 'product';"
+					+ new String(fixture.readAllBytes(), StandardCharsets.UTF_8) + "PRAGMA schema_version = " + version
+					+ "; COMMIT", Parameters.NONE), Response.Result.class);
+			stored = StoredStatistics.read(session);
+		}
+		assertThat(stored.columnsOf("product").get("retired").common()).isEqualTo(Map.of(0.0, 0.99, 1.0, 0.01));
+		String join = "select * from sale join product p on p.id = product_id where made >= '2025-09-01' and ";
+		assertThat(List.of("p.retired", "p.kind = 'rare'", "p.since < date '2020-01-05'"))
+			.allSatisfy((filter) -> assertThat(plan(join + filter)).startsWith("[SCAN p, SEARCH sale"));
+		assertThat(plan(join + "p.kind = 'usual'")).startsWith("[SEARCH sale");
+		assertUpdateWritesNothing();
+	}
+
+	@Test
+	void summariesHaveNoTextsAndEndWithTheirColumn() throws Exception {
+		createProducts();
+		String columns = "select nlt from sqlite_stat4 where tbl = 'product'";
+		assertThat(Sql.rows(this.connection, columns)).contains("kind", "price");
+		assertThat(Sql.rows(this.connection, "/* verbatim */ " + columns + " and instr(sample, cast('usual' as blob))"))
+			.isEmpty();
+		this.connection.setAutoCommit(false);
+		execute("alter table product drop price");
+		assertThat(Sql.rows(this.connection, columns)).isEmpty();
+		this.connection.setAutoCommit(true);
+		update();
+		assertThat(Sql.rows(this.connection, columns)).contains("kind").doesNotContain("price");
+	}
+
+	@Test
+	void damagedSummariesAreReplaced() throws Exception {
+		createProducts();
+		String sizes = "/* verbatim */ select length(sample) from sqlite_stat4 where idx is null order by tbl, nlt";
+		List<String> before = Sql.rows(this.connection, sizes);
+		execute("/* verbatim */ update sqlite_stat4 set sample = substr(sample, 1, 43) where idx is null");
+		update();
+		assertThat(Sql.rows(this.connection, sizes)).isEqualTo(before);
+	}
+
+	@Test
+	void tableThatHasJustBeenLoadedDoesNotRest() throws Exception {
+		AtomicLong clock = new AtomicLong();
+		// each measurement seems to take a second
+		DatabaseStatistics timed = new DatabaseStatistics(this.database, () -> clock.addAndGet(1_000_000_000));
+		insert(1, 5000);
+		update(timed);
+		insert(5001, 10_000);
+		update(timed);
+		assertThat(plan(MONTH)).contains("by_made");
+	}
+
+	@Test
+	void valuesThatKeepChangingAreWrittenEverMoreSeldom() throws Exception {
+		AtomicLong clock = new AtomicLong();
+		// the leader's own rounds leave a database without clients alone
+		DatabaseName hidden = new DatabaseName("h" + this.database.value());
+		DatabaseStatistics timed = new DatabaseStatistics(hidden, clock::get);
+		List<Integer> written = new ArrayList<>();
+		try (NodeSession session = leaderSession()) {
+			session.open(hidden, Awaiting.DEADLINE);
+			session.ask(Request.execute("""
+					CREATE TABLE queue AS WITH RECURSIVE s (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM s LIMIT 10000)
+					SELECT n FROM s""", Parameters.NONE), Response.Result.class);
+			update(timed);
+			for (int second = 0; second < 40; second += 5) {
+				session.ask(Request.execute("UPDATE queue SET n = n + 10000", Parameters.NONE), Response.Result.class);
+				int version = StoredStatistics.read(session).schemaVersion();
+				clock.addAndGet(Duration.ofSeconds(5).toNanos());
+				update(timed);
+				if (StoredStatistics.read(session).schemaVersion() != version) {
+					written.add(second);
+				}
+			}
+		}
+		assertThat(written).containsExactly(0, 10, 30);
+	}
+
+	private void createProducts() throws Exception {
+		insert(1, 10_000);
+		execute("""
+				create table product (id integer primary key, name text, kind text, price numeric(9,2), wide numeric(30,2),
+				retired boolean, note text, since date);
+				insert into product select i, 'p' || i, case when i % 100 = 0 then 'rare' else 'usual' end, i * 0.1, i * 0.1,
+				i % 100 = 0, case when i = 1 then 'first' end, date '2020-01-01' + i from generate_series(1, 500) i;
+				alter table sale add product_id int; update sale set product_id = 1 + id % 500;
+				create index by_product on sale (product_id)""");
+		update();
+	}
+
 	private void createJobs(String type, String common, String rare, String index) throws Exception {
 		execute("create table status (code " + type + " primary key, open boolean); insert into status values (" + rare
 				+ ", true), (" + common + ", false); create table job (id integer primary key, state " + type
@@ -223,8 +357,8 @@ class StatisticsTests {
 		update();
 	}
 
-	private static long first(PreparedStatement query, String value) throws SQLException {
-		query.setString(1, value);
+	private static long first(PreparedStatement query, int parameter, String value) throws SQLException {
+		query.setString(parameter, value);
 		query.setMaxRows(1);
 		try (ResultSet rows = query.executeQuery()) {
 			assertThat(rows.next()).isTrue();
@@ -300,8 +434,10 @@ class StatisticsTests {
 		insert(1101, 10_000);
 		update();
 		assertThat(stat("by_status")).isEqualTo("1100 1100");
-		assertThat(plan("select * from sale where status = 'new' and made > '2025-12-01'")).as("without samples")
-			.contains("by_made");
+		String rare = "select * from sale where status = 'new' and made > '2025-12-01'";
+		assertThat(Sql.rows(this.connection, "select nlt from sqlite_stat4 where tbl = 'sale' and idx is null"))
+			.contains("made");
+		assertThat(plan(rare)).as("without samples").contains("by_made");
 		insert(10_001, 11_000);
 		update();
 		assertThat(stat("by_status")).startsWith("11000 ");
@@ -413,7 +549,7 @@ class StatisticsTests {
 			session.open(this.database, Awaiting.DEADLINE);
 			while (!changes.isDone()) {
 				try {
-					new TableMeasurement(session, "sale").run();
+					new TableMeasurement(session, "sale").run(10_000);
 				}
 				catch (IOException ex) {
 					// only such a failure leaves the table to the next round
@@ -432,7 +568,8 @@ class StatisticsTests {
 		try (NodeSession session = leaderSession()) {
 			session.open(this.database, Awaiting.DEADLINE);
 			session.ask(Request.execute("BEGIN IMMEDIATE", Parameters.NONE), Response.Result.class);
-			List<String> statements = StoredStatistics.read(session).replacing(Map.of("shop", TableStatistics.NONE));
+			List<String> statements = StoredStatistics.read(session)
+				.replacing(Map.of("shop", TableStatistics.NONE), Map.of("shop", Map.of()));
 			session.ask(Request.execute(String.join(";", statements), Parameters.NONE), Response.Result.class);
 			session.ask(Request.execute("COMMIT", Parameters.NONE), Response.Result.class);
 		}
