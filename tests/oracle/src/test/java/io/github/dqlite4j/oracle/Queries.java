@@ -205,6 +205,11 @@ final class Queries {
 			return Node.text("select " + list(order) + " from §§ order by " + order(order) + "§", from.sql(), where,
 					limit());
 		}
+		if (this.dice.oneIn(2)) {
+			// it may be only a part of the key, or none
+			order.set(order.size() - 1, parent.column(QueryColumn.ID));
+			order.forEach(this::pick);
+		}
 		List<Term> groups = new ArrayList<>(order);
 		if (this.dice.oneIn(5)) {
 			groups.add(from.counted().source().column(QueryColumn.QTY));
