@@ -85,8 +85,18 @@ static LogEst hashPlannedGroups(const WhereInfo *where)
 	return groups ? where->pSelect->nHashedGroups : 0;
 }
 
+/* SQLite costs a DISTINCT without an order as a sort, to find an index that brings equal rows together. Its rows are never sorted. */
+static bool hashFindsDistinctRows(const WhereInfo *where)
+{
+	return (where->wctrlFlags & WHERE_DISTINCTBY) != 0 && where->pSelect->pGroupBy == NULL && where->pSelect->pOrderBy == NULL &&
+	       hashIsAllowed(where->pParse);
+}
+
 static LogEst hashCostOfSorting(const WhereInfo *where, LogEst rows, LogEst cost_of_sort)
 {
+	if (hashFindsDistinctRows(where)) {
+		return MIN(cost_of_sort, rows + HASH_COST_OF_ROW);
+	}
 	const LogEst groups = hashPlannedGroups(where);
 	return groups == 0 ? cost_of_sort : MIN(cost_of_sort, sqlite3LogEstAdd(rows + HASH_COST_OF_ROW, groups + estLog(groups)));
 }

@@ -239,7 +239,7 @@ static bool estimateEquality(WhereLoop *loop, WhereTerm *term, int listed)
 /* Whether a loop takes the rows of many values of its index's first column, one value after the other */
 static bool visitsManyValues(const WhereLoop *loop, const struct column_summary *first)
 {
-	if (loop->nLTerm == 0 || loop->nSkip > 0 || first->figures[SUMMARY_DISTINCT] <= FEW_VALUES) {
+	if (loop->nSkip > 0 || first->figures[SUMMARY_DISTINCT] <= FEW_VALUES) {
 		return false;
 	}
 	return loop->u.btree.nEq == 0 || loop->aLTerm[0]->estimate.kind == ESTIMATE_JOIN;

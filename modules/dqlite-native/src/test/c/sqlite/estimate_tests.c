@@ -119,6 +119,29 @@ static void assert_begins(sqlite3 *db, const char *from, const char *loop)
 
 #define JOINED "line l JOIN item i ON i.id = l.item JOIN brand b ON b.id = i.brand WHERE "
 
+static void assert_plan_has(sqlite3 *db, const char *query, const char *loop)
+{
+	sqlite3_stmt *stmt = prepare(db, "EXPLAIN QUERY PLAN ", query);
+	while (sqlite3_step(stmt) == SQLITE_ROW) {
+		if (strstr((const char *)sqlite3_column_text(stmt, 3), loop) != NULL) {
+			sqlite3_finalize(stmt);
+			return;
+		}
+	}
+	munit_errorf("%s has no %s", query, loop);
+}
+
+TEST(wide_range_beats_a_scattered_index_that_only_spares_a_sort)
+{
+	sqlite3 *db = open_items();
+	assert_plan_has(db, "SELECT count(DISTINCT brand) FROM item WHERE made >= '2020-02-01' AND made < '2020-12-01'", "INDEX by_made");
+	assert_plan_has(db, "SELECT DISTINCT price FROM item WHERE made >= '2020-02-01' AND made < '2020-12-01'", "INDEX by_made");
+	assert_plan_has(db, "SELECT * FROM item WHERE made >= '2020-02-01' AND made < '2020-08-01' ORDER BY price", "INDEX by_made");
+	assert_plan_has(db, "SELECT * FROM item ORDER BY price LIMIT 9", "INDEX by_price");
+	assert_plan_has(db, "SELECT count(DISTINCT brand) FROM item", "COVERING INDEX by_brand");
+	assert(sqlite3_close(db) == SQLITE_OK);
+}
+
 TEST(join_begins_at_the_narrowest_filter)
 {
 	sqlite3 *db = open_items();
