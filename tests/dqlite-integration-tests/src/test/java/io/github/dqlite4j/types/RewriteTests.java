@@ -47,7 +47,13 @@ class RewriteTests {
 				"create table pet (id bigint primary key, owner bigint, kind int, born timestamp not null)",
 				"create index by_owner on pet (owner)", "create index by_birth on pet (born, id)",
 				"create index by_since on owner (since)", "create table bits (n int primary key, seen int)",
-				"insert into bits select n, 0 from generate_series(0, 63) n");
+				"insert into bits select n, 0 from generate_series(0, 63) n",
+				"create table visit (id bigint primary key, owner bigint, vet int, paid boolean)",
+				"create index by_visitor on visit (owner)", "create index by_vet on visit (vet)",
+				"create index by_payment on visit (paid)",
+				"insert into owner select n, 'o' || n, date '2020-01-01' + n from generate_series(1, 2000) n",
+				"insert into visit select n, nullif(n % 2000, 0), n % 1000, n % 2 = 0 from generate_series(1, 4000) n",
+				"analyze owner", "analyze visit");
 	}
 
 	@BeforeEach
@@ -96,6 +102,64 @@ class RewriteTests {
 			.translation("select count(p.id) as n from pet p")
 			.statement()
 			.sql()).isEqualTo("select count(*) as n from pet p");
+	}
+
+	@Test
+	void countNeedsNoJoinThatItDoesNotUse() throws SQLException {
+		assertPlanLoses(Rewrite.UNUSED_JOINS, "select count(p.id) from pet p left join owner o on o.id = p.owner",
+				"LEFT-JOIN");
+	}
+
+	@Test
+	void pageIsChosenBeforeItsChildrenAreCounted() throws SQLException {
+		assertPlanGains(Rewrite.PAGE_FIRST,
+				"select o.name, count(v.id) from owner o left join visit v on v.owner = o.id "
+						+ "group by o.id order by o.since desc limit 20",
+				"SEARCH o USING INTEGER PRIMARY KEY");
+	}
+
+	@Test
+	void bothEndsComeFromTheIndex() throws SQLException {
+		assertPlanLoses(Rewrite.SEPARATE_EXTREMES, "select min(born), max(born) from pet", "SCAN pet");
+	}
+
+	@Test
+	void existsWithFewRowsLeadsTheQuery() throws SQLException {
+		String query = "select id from owner o where exists (select 1 from visit v where v.owner = o.id and v.vet = ?[long 0]) "
+				+ "order by since limit 20";
+		assertPlanGains(Rewrite.EXISTS_AS_IN, query, "SEARCH o USING INTEGER PRIMARY KEY");
+		// two of these visits have no owner, and two have the same
+		AnswerTests.check(this.connection, query + " => 1000");
+		assertThat(this.rewrites.lastRewrites()).containsExactly(Rewrite.EXISTS_AS_IN);
+	}
+
+	@Test
+	void notExistsIsNotMisledByNull() throws SQLException {
+		AnswerTests.check(this.connection,
+				"select count(*) from owner o where not exists (select 1 from visit v where v.owner = o.id and v.vet = 0) => 1999");
+		assertThat(this.rewrites.lastRewrites()).containsExactly(Rewrite.EXISTS_AS_IN);
+		AnswerTests.check(this.connection,
+				"select count(*) from visit v where not exists (select 1 from owner o where v.owner = o.id and o.id = 7) => 3998");
+		assertThat(this.rewrites.lastRewrites()).isEmpty();
+	}
+
+	@Test
+	void notExistsWithoutAnIndexReadsItsTableOnce() throws SQLException {
+		assertPlanLoses(Rewrite.EXISTS_AS_IN,
+				"select n from bits b where not exists (select 1 from pet p where p.kind = b.n)", "CORRELATED");
+	}
+
+	@Test
+	void existsStaysWhereInWouldBeSlowerOrWrong() throws SQLException {
+		for (String filter : Set.of("exists (# and v.paid = true) limit 20", "exists (#)",
+				"o.id = 7 and exists (# and v.vet = 7)", "not exists (# and v.paid = true) limit 20",
+				"exists (# and v.vet = 7 and v.id > o.id)", "exists (# and v.vet = 7 limit 1 offset 1)",
+				"exists (# and v.vet = 7) is not null",
+				"exists (select count(*) from visit v where v.owner = o.id and v.vet = 7)",
+				"exists (select 1 from visit v where v.owner = o.id or v.vet = 7)")) {
+			plan("select id from owner o where " + filter.replace("#", "select 1 from visit v where v.owner = o.id"));
+			assertThat(this.rewrites.lastRewrites()).as(filter).doesNotContain(Rewrite.EXISTS_AS_IN);
+		}
 	}
 
 	/**

@@ -14,6 +14,16 @@ public final class ObjectQueries {
 	public static final String EXISTS = "SELECT 1 FROM sqlite_schema WHERE name = ?";
 
 	/**
+	 * Selects a text for each row that {@code sqlite_stat1} has for the table of the
+	 * parameter: the number of rows, how many share a value of the first column of the
+	 * index, and the name of that column. Blanks separate them. It fails until there are
+	 * any statistics.
+	 */
+	public static final String STATISTICS = """
+			SELECT format('%d %d %s', stat, substr(stat, instr(stat || ' ', ' ')),
+			(SELECT name FROM pragma_index_info(idx) WHERE seqno = 0)) FROM main.sqlite_stat1 WHERE tbl = ?""";
+
+	/**
 	 * Makes the engine notice a newer schema, and returns no row.
 	 */
 	public static final String RELOAD = "SELECT 1 FROM sqlite_master LIMIT 0";

@@ -22,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TableSize;
 import io.github.dqlite4j.jdbc.internal.session.SchemaChanges;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
@@ -55,6 +56,10 @@ final class KnownTables {
 
 	private static final SqlStatement TABLE_DEFINITIONS = SqlStatement.ofCatalog(ObjectQueries.TABLE_DEFINITIONS, 0);
 
+	private static final SqlStatement EXISTS = SqlStatement.ofCatalog(ObjectQueries.EXISTS, 1);
+
+	private static final SqlStatement STATISTICS = SqlStatement.ofCatalog(ObjectQueries.STATISTICS, 1);
+
 	private static final long TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final int MAX_TABLES = 5_000;
@@ -77,6 +82,10 @@ final class KnownTables {
 	private final Set<String> multiRowTargets = new HashSet<>();
 
 	private final Set<String> checkedDefinitions = new HashSet<>();
+
+	private final Map<String, List<String>> statistics = new HashMap<>();
+
+	private long statisticsReadAt;
 
 	private long version = NONE;
 
@@ -121,6 +130,7 @@ final class KnownTables {
 	private void forget() {
 		this.tables.clear();
 		this.labels.clear();
+		this.statistics.clear();
 		this.multiRowTargets.clear();
 		this.checkedDefinitions.clear();
 		this.rollsBack = null;
@@ -186,6 +196,24 @@ final class KnownTables {
 			this.order = known;
 		}
 		return known;
+	}
+
+	/**
+	 * Return the statistics of a table, or {@code null} if it has none. They change while
+	 * the version of the schema does not, so they are only kept for a second.
+	 */
+	@Nullable TableSize size(String table, Deadline deadline) throws SQLException {
+		if (this.statistics.isEmpty() || System.nanoTime() - this.statisticsReadAt > TRUSTED_NANOS) {
+			this.statistics.clear();
+			this.statisticsReadAt = System.nanoTime();
+		}
+		List<String> lines = this.statistics.get(table);
+		if (lines == null) {
+			boolean exist = this.executor.first(EXISTS, Parameters.of("sqlite_stat1"), deadline, (_) -> true) != null;
+			lines = exist ? texts(STATISTICS, Parameters.of(table), deadline) : List.of();
+			this.statistics.put(table, lines);
+		}
+		return TableSize.parse(lines);
 	}
 
 	private List<String> texts(SqlStatement query, Parameters parameters, Deadline deadline) throws SQLException {

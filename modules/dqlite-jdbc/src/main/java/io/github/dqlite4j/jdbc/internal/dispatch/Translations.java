@@ -24,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.execution.Translated;
 import io.github.dqlite4j.jdbc.internal.schema.DatabaseOrder;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TableSize;
 import io.github.dqlite4j.jdbc.internal.session.SessionHolder;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -559,6 +560,11 @@ final class Translations implements RewriteSwitch {
 				this.cacheable &= labels.isEmpty();
 			}
 			return labels;
+		}
+
+		@Override
+		public @Nullable TableSize size(Table table) throws SQLException {
+			return this.tables.size(table.name(), this.deadline);
 		}
 
 		@Override

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TableSize;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,14 @@ public interface Catalog {
 	 */
 	default boolean sortsAlphabetically() throws SQLException {
 		return false;
+	}
+
+	/**
+	 * Return the statistics of a table, or {@code null} if it has none.
+	 * @throws SQLException if they can't be read
+	 */
+	default @Nullable TableSize size(Table table) throws SQLException {
+		return null;
 	}
 
 	/**

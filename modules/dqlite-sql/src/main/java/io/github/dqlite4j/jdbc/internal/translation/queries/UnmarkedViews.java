@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.dqlite4j.jdbc.internal.schema.SystemTables;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TableSize;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
@@ -108,6 +109,11 @@ public final class UnmarkedViews implements Catalog {
 	@Override
 	public List<String> labels(String type) throws SQLException {
 		return this.stored.labels(type);
+	}
+
+	@Override
+	public @Nullable TableSize size(Table table) throws SQLException {
+		return this.stored.size(table);
 	}
 
 	@Override

@@ -8,9 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.analysis.JoinedTables;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 
 /**
@@ -35,6 +38,14 @@ record Block(Query query, Query.Select select, Analysis analysis) {
 
 	List<Query.Source> sources() {
 		return this.select.from().sources();
+	}
+
+	/**
+	 * Return the text from behind the result columns to the end of FROM.
+	 */
+	Place fromClause() {
+		Place end = this.select.behindFrom();
+		return end.part(this.select.items().getLast().place().end(), end.end());
 	}
 
 	JoinedTables tables() {
@@ -71,6 +82,56 @@ record Block(Query query, Query.Select select, Analysis analysis) {
 			.of(this.select.items().stream().flatMap((item) -> Stream.ofNullable(item.expression())),
 					Stream.ofNullable(this.select.having()), order().stream())
 			.flatMap((each) -> each);
+	}
+
+	/**
+	 * Return the aggregates among its results, without those inside subqueries and window
+	 * definitions.
+	 */
+	Stream<Expression.Call> aggregates() {
+		return results().filter((result) -> this.analysis.of(result).has(Facts.Trait.AGGREGATE))
+			.flatMap((result) -> result.walk().stream())
+			.filter(Expression.Call.class::isInstance)
+			.map(Expression.Call.class::cast)
+			.filter((call) -> call.window() == null && Signatures.isAggregate(call.name(), call.arguments().size()));
+	}
+
+	boolean isGrouped() {
+		return !this.select.groups().isEmpty() || this.select.having() != null
+				|| results().anyMatch((result) -> this.analysis.of(result).has(Facts.Trait.AGGREGATE));
+	}
+
+	/**
+	 * Return whether a result column has a function such as {@code unnest}.
+	 */
+	boolean expandsRows() {
+		return this.analysis.of(this.select).setReturning() != null;
+	}
+
+	boolean has(Query.@Nullable Source source) {
+		return sources().stream().anyMatch((each) -> each == source);
+	}
+
+	/**
+	 * Return the primary key of a source, if that is one column whose value finds each
+	 * row; otherwise {@code null}.
+	 */
+	@Nullable StoredColumn key(Query.Source source) {
+		if (table(source) instanceof Table table && table.key(null).size() == 1
+				&& table.column(table.key(null).getFirst()) instanceof Table.Column column) {
+			StoredColumn key = new StoredColumn(source, table, column, Joins.isLeft(source));
+			return (key.isRequired() && key.hasExactEquality()) ? key : null;
+		}
+		return null;
+	}
+
+	/**
+	 * Return whether no two rows of FROM have the same value in a column.
+	 */
+	boolean isIdentifiedBy(StoredColumn column) {
+		Joins joins = new Joins(this);
+		return hasPlainJoins() && column.isSame(key(sources().getFirst()))
+				&& joins.joined().stream().allMatch(joins::isToOne);
 	}
 
 	boolean hasStar() {

@@ -1,9 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation.rewrites;
 
 import java.sql.SQLException;
-import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 
 /**
@@ -13,7 +11,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
  * {@code count(a.id)} and {@code count(1)} become {@code count(*)}.
  * <p>
  * The column must be NOT NULL, of a table in the same FROM, and not on the side of an
- * outer join that may lack a row.
+ * outer join that may lack a row. With DISTINCT, it must be a key that no join repeats.
  */
 final class CountedRows {
 
@@ -28,13 +26,9 @@ final class CountedRows {
 
 	void apply() throws SQLException {
 		for (Block block : this.draft.reshapableBlocks()) {
-			List<Expression> aggregates = block.results()
-				.filter((result) -> this.draft.analysis().of(result).has(Facts.Trait.AGGREGATE))
-				.flatMap((result) -> result.walk().stream())
-				.toList();
-			for (Expression each : aggregates) {
-				if (each instanceof Expression.Call call && call.name().equals("COUNT") && call.arguments().size() == 1
-						&& call.order().isEmpty() && call.filter() == null && countsRows(block, call)) {
+			for (Expression.Call call : block.aggregates().toList()) {
+				if (call.name().equals("COUNT") && call.arguments().size() == 1 && call.order().isEmpty()
+						&& call.filter() == null && countsRows(block, call)) {
 					this.edits.replace(call.place().part(call.place().start(), call.argumentsEnd()), "count(*)");
 				}
 			}
@@ -47,7 +41,7 @@ final class CountedRows {
 			return literal.value().equals("1") && !count.distinct();
 		}
 		return block.stored(value) instanceof StoredColumn column && column.isRequired() && !column.outerJoined()
-				&& !count.distinct() && this.draft.canDrop(value.place());
+				&& (!count.distinct() || block.isIdentifiedBy(column)) && this.draft.canDrop(value.place());
 	}
 
 }

@@ -22,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
+import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 
 /**
@@ -63,7 +64,7 @@ public final class Draft {
 				}
 			}
 		}
-		this.blocks.sort(Comparator.comparingInt((block) -> block.query().place().text().length()));
+		this.blocks.sort(Comparator.comparingInt((block) -> length(block.query().place())));
 	}
 
 	/**
@@ -105,6 +106,10 @@ public final class Draft {
 
 	Analysis analysis() {
 		return this.analysis;
+	}
+
+	Catalog catalog() {
+		return this.context.catalog();
 	}
 
 	Premises premises() {
@@ -164,7 +169,7 @@ public final class Draft {
 		}
 		return filters.stream()
 			.flatMap(Stream::ofNullable)
-			.sorted(Comparator.comparingInt((filter) -> filter.place().end() - filter.place().start()))
+			.sorted(Comparator.comparingInt((filter) -> length(filter.place())))
 			.toList();
 	}
 
@@ -176,10 +181,21 @@ public final class Draft {
 	}
 
 	/**
+	 * Return the source whose column a name is, or {@code null} for any other node.
+	 */
+	Query.@Nullable Source sourceOf(Expression node) {
+		return (this.analysis.binding(node) instanceof Binding.Column column) ? column.table().source() : null;
+	}
+
+	/**
 	 * Return the expressions in a part of the text, also those in its subqueries.
 	 */
 	Stream<Expression> within(Place part) {
 		return expressions().filter((each) -> contains(part, each.place()));
+	}
+
+	private static int length(Place place) {
+		return place.end() - place.start();
 	}
 
 	static boolean contains(Place outer, Place inner) {

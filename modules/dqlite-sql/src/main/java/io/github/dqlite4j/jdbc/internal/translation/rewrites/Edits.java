@@ -1,8 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.translation.rewrites;
 
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
@@ -30,17 +28,6 @@ final class Edits {
 
 	String text(Expression expression) throws SQLException {
 		return text(expression.place());
-	}
-
-	/**
-	 * Return the texts of some tests, connected by AND or OR.
-	 */
-	String connected(List<Expression> tests, String operator) throws SQLException {
-		List<String> texts = new ArrayList<>();
-		for (Expression test : tests) {
-			texts.add(text(test));
-		}
-		return String.join(" " + operator + " ", texts);
 	}
 
 	/**

@@ -60,12 +60,8 @@ final class GroupByKey {
 	}
 
 	private static boolean isDetermined(@Nullable StoredColumn column, List<StoredColumn> grouped) {
-		if (column == null) {
-			return false;
-		}
-		List<String> key = column.table().key(null);
-		return key.stream().noneMatch(column.column().name()::equalsIgnoreCase) && StoredColumn.cover(
-				grouped.stream().filter((each) -> each.source() == column.source() && each.isRequired()).toList(), key);
+		return column != null && column.table().key(null).stream().noneMatch(column.column().name()::equalsIgnoreCase)
+				&& StoredColumn.havePrimaryKey(grouped, column.source());
 	}
 
 }

@@ -57,6 +57,11 @@ final class OptionalFilters {
 			if (rest == null) {
 				continue;
 			}
+			for (Expression cast : this.tests.checks()) {
+				if (Draft.contains(filter.place(), cast.place()) && !rest.contains(cast.place().text())) {
+					rest = cast.place().text() + " IS NOT NULL AND " + rest;
+				}
+			}
 			Block block = this.draft.blocks()
 				.stream()
 				.filter((each) -> each.select().where() == filter)

@@ -1,10 +1,13 @@
 package io.github.dqlite4j.jdbc.internal.translation.rewrites;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 
@@ -17,6 +20,8 @@ final class ParameterTests {
 	private static final Set<String> TEXT_TYPES = Set.of("text", "varchar");
 
 	private final Draft draft;
+
+	private final List<Expression> checks = new ArrayList<>();
 
 	ParameterTests(Draft draft) {
 		this.draft = draft;
@@ -59,7 +64,11 @@ final class ParameterTests {
 			};
 		}
 		if (bare.castType() != null) {
-			return isNull(Expression.operands(bare).getFirst());
+			Truth truth = isNull(Expression.operands(bare).getFirst());
+			if (truth == Truth.FALSE && this.draft.analysis().of(bare).type().kind() != Kind.TEXT) {
+				this.checks.add(bare);
+			}
+			return truth;
 		}
 		if (!(bare instanceof Expression.Call call) || !call.name().equals("COALESCE")
 				|| !call.arguments().stream().allMatch(ParameterTests::isGiven)
@@ -73,6 +82,14 @@ final class ParameterTests {
 			.filter((truth) -> truth != Truth.TRUE)
 			.findFirst()
 			.orElse(Truth.TRUE);
+	}
+
+	/**
+	 * Return the casts that were taken for not NULL, and which must stay in the statement
+	 * because they can refuse their value.
+	 */
+	List<Expression> checks() {
+		return this.checks;
 	}
 
 	private static boolean isGiven(Expression value) {

@@ -15,11 +15,23 @@ public enum Rewrite {
 	/** See {@link KeysetBounds}. */
 	KEYSET_BOUNDS,
 
+	/** See {@link UnusedJoins}. */
+	UNUSED_JOINS,
+
+	/** See {@link ExistsAsIn}. */
+	EXISTS_AS_IN,
+
 	/** See {@link GroupByKey}. */
 	GROUP_BY_KEY,
 
 	/** See {@link CountedRows}. */
-	COUNTED_ROWS;
+	COUNTED_ROWS,
+
+	/** See {@link PageFirst}. */
+	PAGE_FIRST,
+
+	/** See {@link SeparateExtremes}. */
+	SEPARATE_EXTREMES;
 
 	/**
 	 * Return the text of a statement after this pass, or {@code null} if it has nothing
@@ -30,8 +42,12 @@ public enum Rewrite {
 		switch (this) {
 			case OPTIONAL_FILTERS -> new OptionalFilters(draft, edits).apply();
 			case KEYSET_BOUNDS -> new KeysetBounds(draft, edits).apply();
+			case UNUSED_JOINS -> new UnusedJoins(draft, edits).apply();
+			case EXISTS_AS_IN -> new ExistsAsIn(draft, edits).apply();
 			case GROUP_BY_KEY -> new GroupByKey(draft, edits).apply();
 			case COUNTED_ROWS -> new CountedRows(draft, edits).apply();
+			case PAGE_FIRST -> new PageFirst(draft, edits).apply();
+			case SEPARATE_EXTREMES -> new SeparateExtremes(draft, edits).apply();
 		}
 		return edits.result();
 	}

@@ -2,15 +2,18 @@ package io.github.dqlite4j.jdbc.internal.translation.rewrites;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.CollationNames;
 import io.github.dqlite4j.jdbc.internal.schema.FormlessType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredForm;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
  * A column of a stored table in one FROM.
@@ -32,7 +35,7 @@ record StoredColumn(Query.Source source, Table table, Table.Column column, boole
 		return this.column.required() && (!this.column.nullableKey() || isRowid());
 	}
 
-	boolean isRowid() {
+	private boolean isRowid() {
 		return this.column.name().equals(this.table.rowidAlias());
 	}
 
@@ -55,8 +58,48 @@ record StoredColumn(Query.Source source, Table table, Table.Column column, boole
 				&& column.type().form() != StoredForm.PADDED;
 	}
 
+	/**
+	 * Return whether {@code =} compares it with another column as both are stored.
+	 */
+	boolean comparesExactlyWith(StoredColumn other) {
+		SqlType type = this.column.type();
+		return hasExactEquality() && other.hasExactEquality() && type.kind() == other.column.type().kind()
+				&& type.keepsText() == other.column.type().keepsText();
+	}
+
+	/**
+	 * Return whether an index that has all rows begins with it.
+	 */
+	boolean leadsIndex() {
+		return isRowid() || this.table.isSortedBy(Quoting.identifier(this.column.name()), this.column);
+	}
+
+	/**
+	 * Return whether it is a part of any index, of its expressions or of its condition.
+	 */
+	boolean mayBeInIndex() {
+		return this.column.use() != Table.Use.NONE || this.table.indexes()
+			.stream()
+			.flatMap((index) -> Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())))
+			.anyMatch((term) -> term.uses(this.column.name()));
+	}
+
+	boolean isUnique() {
+		return this.table.keys()
+			.stream()
+			.anyMatch((key) -> key.size() == 1 && key.getFirst().equalsIgnoreCase(this.column.name()));
+	}
+
 	boolean isSame(@Nullable StoredColumn other) {
 		return other != null && this.source == other.source && this.column == other.column;
+	}
+
+	/**
+	 * Return whether some columns tell the rows of a source apart by its primary key.
+	 */
+	static boolean havePrimaryKey(List<StoredColumn> columns, Query.Source source) {
+		List<StoredColumn> own = columns.stream().filter((each) -> each.source == source && each.isRequired()).toList();
+		return !own.isEmpty() && cover(own, own.getFirst().table.key(null));
 	}
 
 	/**
