@@ -34,6 +34,7 @@ import io.github.dqlite4j.jdbc.internal.translation.model.Value;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.DecimalSql;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.UntypedOperands;
 import io.github.dqlite4j.jdbc.internal.translation.spellings.EqualSpellings;
+import io.github.dqlite4j.jdbc.internal.translation.spellings.TimeOperands;
 import io.github.dqlite4j.jdbc.internal.translation.text.CaseFolding;
 import io.github.dqlite4j.jdbc.internal.translation.text.CharValues;
 import io.github.dqlite4j.jdbc.internal.translation.text.Citexts;
@@ -79,6 +80,14 @@ public final class Predicates {
 		if (predicate instanceof Expression.Between between) {
 			Splice text = new Splice(between.place());
 			List<Value> values = operands(text, List.of(between.value(), between.low(), between.high()), true, false);
+			if (!values.isEmpty() && items(between.value()).size() == 1
+					&& TimeOperands.ofDay(this.context, values.get(0), ">=",
+							values.get(1)) instanceof List<String> first
+					&& TimeOperands.ofDay(this.context, values.get(0), "<=",
+							values.get(2)) instanceof List<String> last) {
+				text = new Splice(between.place()).put(List.of(between.value(), between.low()), first)
+					.put(between.high(), last.get(1));
+			}
 			IndexConditions searches = this.expressions.searches(between);
 			return (between.negated() || values.isEmpty() || searches == null) ? text.text()
 					: IndexedExpressions.withIndexCondition(this.context, this.scope, between, values,
@@ -123,7 +132,10 @@ public final class Predicates {
 			return text.text();
 		}
 		boolean single = items(binary.left()).size() == 1;
-
+		if (single && orders && TimeOperands.ofDay(this.context, values.get(0), operator,
+				values.get(1)) instanceof List<String> days) {
+			text = new Splice(binary.place()).put(List.of(binary.left(), binary.right()), days);
+		}
 		String documents = single ? JsonOperators.compare(this.context, values.get(0), operator, values.get(1)) : null;
 		if (documents != null) {
 			return documents;

@@ -70,6 +70,26 @@ public final class TimeOperands {
 	}
 
 	/**
+	 * Return the operands that order a column of dates and a given day as they are
+	 * stored, or {@code null}. A row may have a time behind its date, which need not be
+	 * cut off: {@code due <= '2026-03-01'} becomes {@code due <= '2026-03-01~'}.
+	 * @param operator one of the four that order
+	 */
+	public static @Nullable List<String> ofDay(Context context, Value rows, String operator, Value day)
+			throws SQLException {
+		boolean isDay = day.known() != null
+				&& (day.kind().isTemporal() || day.text() instanceof String text && TimeValue.parse(text) != null);
+		if (!isDay || context.isInSchema() || !rows.is(Kind.DATE) || !TimeComparison.mayHaveTime(rows)
+				|| rows.type().copied() || UnconvertedDates.apply(context, rows, day, true)
+				|| !(TimeComparison.of(context, List.of(rows, day), true) instanceof TimeComparison times)
+				|| times.form() != TimeForm.DATE) {
+			return null;
+		}
+		boolean isEnd = operator.equals("<=") || operator.equals(">");
+		return List.of(rows.sql(), times.operand(day, (text) -> (isEnd && text instanceof String) ? text + "~" : text));
+	}
+
+	/**
 	 * Return whether a row with an offset is the instant that it is read as. Beside a
 	 * text, a local column drops the offsets of both, so that the text finds its row.
 	 */
