@@ -112,7 +112,7 @@ public final class ColumnLabels {
 			boolean operator = call.name().equals("PG_SIMILAR")
 					|| bare != expression && (call.name().equals("REGEXP_LIKE") || call.name().equals("JSONB_CONTAINS")
 							|| call.name().startsWith("JSONB_EXISTS") || call.name().equals("JSONB_DELETE_PATH")
-							|| call.name().equals("ARRAYOVERLAP"));
+							|| call.name().equals("ARRAYOVERLAP") || isPositionOrKey(call));
 			return (call.castType() != null) ? name(call.arguments().get(0))
 					: operator ? "" : RESPELLED.getOrDefault(call.name(), call.name().toLowerCase(Locale.ROOT));
 		}
@@ -126,6 +126,16 @@ public final class ColumnLabels {
 		return (bare instanceof Expression.Cast cast) ? name(cast.operand())
 				: (bare instanceof Expression.Unary unary && unary.operator().equals("COLLATE")) ? name(unary.operand())
 						: "";
+	}
+
+	/**
+	 * A number in the path of {@code #>} is respelled as
+	 * {@code coalesce(doc -> (1), doc -> '1')}.
+	 */
+	private static boolean isPositionOrKey(Expression.Call call) {
+		return call.name().equals("COALESCE") && call.arguments().size() == 2
+				&& call.arguments().getFirst() instanceof Expression.Binary step && step.operator().startsWith("->")
+				&& step.right() instanceof Expression.Group;
 	}
 
 	private static String first(Query query) {
