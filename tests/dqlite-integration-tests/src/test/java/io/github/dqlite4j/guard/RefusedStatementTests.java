@@ -115,6 +115,11 @@ class RefusedStatementTests {
 				assertNotEncodable(
 						() -> statement.executeUpdate("INSERT INTO witness SELECT 51 WHERE '" + text + "' <> ''"));
 				assertNotEncodable(() -> statement.executeQuery("SELECT '" + text + "'"));
+				try (PreparedStatement optional = connection
+					.prepareStatement("SELECT id FROM witness WHERE ? IS NULL OR 'a' = '" + text + "'")) {
+					optional.setString(1, null);
+					assertNotEncodable(optional::executeQuery);
+				}
 				statement.executeUpdate("DELETE FROM witness WHERE id = 1");
 				statement.executeUpdate("INSERT INTO witness VALUES (1)");
 			}

@@ -66,8 +66,14 @@ public final class Strings {
 		catch (CharacterCodingException | IllegalArgumentException ex) {
 			return null;
 		}
-		boolean valid = value.codePoints().noneMatch((c) -> c == 0 || Character.getType(c) == Character.SURROGATE);
-		return valid ? value.toString() : null;
+		return canBeSent(value) ? value.toString() : null;
+	}
+
+	/**
+	 * Return whether a text has neither U+0000 nor half of a surrogate pair.
+	 */
+	public static boolean canBeSent(CharSequence text) {
+		return text.codePoints().noneMatch((c) -> c == 0 || Character.getType(c) == Character.SURROGATE);
 	}
 
 	private static int readByte(String text, int position, ByteArrayOutputStream bytes) {

@@ -10,6 +10,8 @@ import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.SqlErrors;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.analysis.ConvertedString;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
@@ -22,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeRule;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.text.Strings;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Slots;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
 import io.github.dqlite4j.jdbc.internal.translation.rewrites.Premise;
@@ -160,9 +163,7 @@ public final class Translation {
 		}
 		Translation combined = new Translation(this, rewritten);
 		combined.rewrites = passes;
-		combined.unsent = Arrays.stream(this.slots)
-			.filter((slot) -> slot.conversion() != null && dropped.contains(slot.source()))
-			.toList();
+		combined.unsent = Arrays.stream(this.slots).filter((slot) -> dropped.contains(slot.source())).toList();
 		return combined;
 	}
 
@@ -367,7 +368,13 @@ public final class Translation {
 	public @Nullable Object[] bind(@Nullable Object[] given, Clock clock) throws SQLException {
 		@Nullable Object[] arguments = underTimeRules(ConvertedString.convert(this.converted, given));
 		for (int i = 0; i < this.unsent.size(); i++) {
-			this.unsent.get(i).value(arguments);
+			Slot slot = this.unsent.get(i);
+			if (slot.value(arguments) instanceof String text && !Strings.canBeSent(text)) {
+				throw SqlErrors.data(
+						"Parameter " + slot.source() + " contains the character U+0000 or an unpaired surrogate, "
+								+ "which can't be sent as text: bind it as bytes",
+						SqlState.CHARACTER_NOT_IN_REPERTOIRE);
+			}
 		}
 		@Nullable Object[] values = new Object[this.slots.length];
 		for (int i = 0; this.usesClock && i < values.length; i++) {

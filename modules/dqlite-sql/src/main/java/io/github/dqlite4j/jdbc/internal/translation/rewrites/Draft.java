@@ -21,6 +21,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.text.Strings;
 import io.github.dqlite4j.jdbc.internal.translation.backend.Target;
 import io.github.dqlite4j.jdbc.internal.translation.model.Catalog;
 import io.github.dqlite4j.jdbc.internal.translation.model.Context;
@@ -118,11 +119,12 @@ public final class Draft {
 
 	/**
 	 * Return whether passes may drop, move and repeat expressions. They leave a statement
-	 * alone if it has a function such as {@code random()} or {@code nextval}.
+	 * alone if it has a function such as {@code random()} or {@code nextval}, or a
+	 * character that will be refused.
 	 */
 	public boolean isRewritable() {
 		return (this.tree instanceof Query || this.tree instanceof Statement.Change
-				|| this.tree instanceof Statement.Insert && !this.blocks.isEmpty())
+				|| this.tree instanceof Statement.Insert && !this.blocks.isEmpty()) && Strings.canBeSent(this.sql)
 				&& expressions().noneMatch((each) -> this.analysis.of(each).has(Facts.Trait.VOLATILE));
 	}
 
