@@ -56,19 +56,14 @@ static bool return_part(sqlite3_context *context, struct moment moment, int star
 
 bool convert_stored_time(sqlite3_context *context, struct reader text, enum stored_type type)
 {
-	const bool is_timestamp = type == TYPE_WALL || type == TYPE_UTC || type == TYPE_TIMESTAMP;
-	if (is_timestamp && date_is_stored(text)) {
-		char midnight[] = "yyyy-mm-dd 00:00:00.000000000";
-		memcpy(midnight, text.at, DATE_LENGTH);
-		call_returns_copy(context, (struct reader){ midnight, midnight + TIMESTAMP_LENGTH });
-		return true;
-	}
-	const bool is_part = is_timestamp || type == TYPE_DATE || (type == TYPE_INSTANT && bytes_left(&text) > TIMESTAMP_LENGTH);
-	if (!is_part || !time_is_stored(text)) {
+	const bool has_z = bytes_left(&text) > TIMESTAMP_LENGTH;
+	char timestamp[TIMESTAMP_LENGTH];
+	const bool is_part = type == TYPE_WALL || type == TYPE_UTC || type == TYPE_TIMESTAMP || type == TYPE_DATE || (type == TYPE_INSTANT && has_z);
+	if (!is_part || !time_spell_stored(text.at, (int)bytes_left(&text), timestamp)) {
 		return false;
 	}
-	const char *end = type == TYPE_TIMESTAMP || type == TYPE_INSTANT ? text.end : text.at + (is_timestamp ? TIMESTAMP_LENGTH : DATE_LENGTH);
-	call_returns_copy(context, (struct reader){ text.at, end });
+	const bool keeps_z = has_z && (type == TYPE_TIMESTAMP || type == TYPE_INSTANT);
+	return_text(context, timestamp, 0, type == TYPE_DATE ? DATE_LENGTH : TIMESTAMP_LENGTH + keeps_z);
 	return true;
 }
 

@@ -223,6 +223,21 @@ inline bool date_is_stored(struct reader text)
 	return bytes_left(&text) == DATE_LENGTH && fits_stored_form(text.at, 0, DATE_LENGTH) && exists(stored_date(text.at, 0));
 }
 
+bool time_spell_stored(const char *text, int bytes, char timestamp[TIMESTAMP_LENGTH])
+{
+	const struct reader stored = { text, text + bytes };
+	if (time_is_stored(stored)) {
+		memcpy(timestamp, text, TIMESTAMP_LENGTH);
+		return true;
+	}
+	if (!date_is_stored(stored)) {
+		return false;
+	}
+	memcpy(timestamp, text, DATE_LENGTH);
+	memcpy(timestamp + DATE_LENGTH, " 00:00:00.000000000", TIMESTAMP_LENGTH - DATE_LENGTH);
+	return true;
+}
+
 /* Almost every row has a valid timestamp or date in its stored form, whose fields need no search. */
 static inline bool parse_stored(struct reader text, struct time_parts *parts)
 {

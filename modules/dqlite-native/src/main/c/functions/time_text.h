@@ -48,6 +48,9 @@ bool time_looks_stored(struct reader text);
 bool time_is_stored(struct reader text);
 bool date_is_stored(struct reader text);
 
+/* Writes either of them as a timestamp without a Z or a final 0. Returns false for any other text. */
+bool time_spell_stored(const char *text, int bytes, char timestamp[TIMESTAMP_LENGTH]);
+
 /* Writes a timestamp without a final 0. Returns false if its year is out of range. */
 bool time_format(struct moment moment, char text[TIMESTAMP_LENGTH]);
 

@@ -20,6 +20,10 @@
 #include "term_estimates_impl.h"
 #include "loop_estimates_impl.h"
 
+/* The work for each row */
+#include "near_rows_impl.h"
+#include "stored_times_impl.h"
+
 /* The switch for tests */
 #include "planner_edits_impl.h"
 

@@ -2,8 +2,18 @@
 
 #include <stddef.h>
 
+#include "functions/time_text.h"
+#include "planner/stored_times.h"
+
 /* SQLITE_CountOfView, which is not in SQLite's public header */
 enum { COUNT_OF_VIEW = 0x00000200 };
+
+_Static_assert((int)COMPARED_TIME_LENGTH == (int)TIMESTAMP_LENGTH, "SQLite has room for a timestamp");
+
+__attribute__((constructor)) static void spell_stored_times(void)
+{
+	stored_times_ask(time_spell_stored);
+}
 
 int connection_open_log(sqlite3 *conn, char **error)
 {
