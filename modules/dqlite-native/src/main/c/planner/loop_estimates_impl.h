@@ -15,8 +15,12 @@
 /* The LogEst of 1,000, which the leader says of each small table */
 #define SMALL_TABLE 99
 
-/* The LogEst of 9. SQLite charges 3 for a row that it finds through an index, which is right only if it is near the last one. */
-#define COST_OF_A_JUMP 32
+/* SQLite charges 3 for a row that it finds through an index, as for one of a scan. That is right only if it is near the last one. */
+#define COST_OF_A_JUMP 9
+
+/* What a page costs that the connection's cache lacks, and about how many rows that cache holds */
+#define COST_OF_A_MISS 36
+#define CACHED_ROWS 25000
 
 /* The rows of each of so few values lie close together. */
 #define FEW_VALUES 16
@@ -245,6 +249,30 @@ static bool visitsManyValues(const WhereLoop *loop, const struct column_summary 
 	return loop->u.btree.nEq == 0 || loop->aLTerm[0]->estimate.kind == ESTIMATE_JOIN;
 }
 
+static double costOfMisses(const Table *table)
+{
+	return COST_OF_A_MISS * (1 - CACHED_ROWS / MAX(table->pSummaries->figures[SUMMARY_ROWS], CACHED_ROWS));
+}
+
+/* Returns the column of an outer loop whose values a loop looks up in a key, or NULL. */
+static const struct column_summary *lookedUpColumn(const WhereInfo *where, const WhereLoop *loop)
+{
+	WhereTerm *term = (loop->wsFlags & WHERE_ONEROW) != 0 && loop->nSkip == 0 ? loop->aLTerm[0] : NULL;
+	if (term == NULL || term->pExpr->pRight == NULL || termEstimate(term)->kind != ESTIMATE_JOIN) {
+		return NULL;
+	}
+	return testedColumn(where, term->pExpr->pRight).summary;
+}
+
+/* The rows of a loop come in the order of this column. Each that is far from the last one has this cost. */
+static void chargeJumps(WhereLoop *loop, const struct column_summary *order, double cost)
+{
+	if (cost > 1) {
+		const int jumps = loop->nOut + shareAsLogEst(order->figures[SUMMARY_SCATTER]);
+		loop->rRun = sqlite3LogEstAdd(loop->rRun, (LogEst)(jumps + sqlite3LogEstFromDouble(cost)));
+	}
+}
+
 /* The table is said to have these rows. The loop has its cost, and the rows that it finds before any filter. */
 static void estimateReading(WhereClause *clause, WhereLoop *loop, LogEst said)
 {
@@ -254,9 +282,12 @@ static void estimateReading(WhereClause *clause, WhereLoop *loop, LogEst said)
 	}
 	const Index *index = (loop->wsFlags & (WHERE_INDEXED | WHERE_IDX_ONLY | WHERE_ONEROW)) == WHERE_INDEXED ? loop->u.btree.pIndex : NULL;
 	const struct column_summary *first = index != NULL && index->aiColumn[0] >= 0 ? summaryOf(item->pSTab, index->aiColumn[0]) : NULL;
+	const struct column_summary *looked_up = lookedUpColumn(clause->pWInfo, loop);
 	if (first != NULL && visitsManyValues(loop, first)) {
-		const int jumps = loop->nOut + shareAsLogEst(first->figures[SUMMARY_SCATTER]);
-		loop->rRun = sqlite3LogEstAdd(loop->rRun, (LogEst)(jumps + COST_OF_A_JUMP));
+		chargeJumps(loop, first, COST_OF_A_JUMP + costOfMisses(item->pSTab));
+	} else if (looked_up != NULL) {
+		/* SQLite has charged the search itself. */
+		chargeJumps(loop, looked_up, costOfMisses(item->pSTab));
 	}
 	const LogEst rows = trueRows(item->pSTab, said);
 	if (rows < said) {

@@ -131,6 +131,26 @@ static void assert_plan_has(sqlite3 *db, const char *query, const char *loop)
 	munit_errorf("%s has no %s", query, loop);
 }
 
+/* The tables only have their statistics. A page of the large one is not in the cache when its next row is needed. */
+TEST(large_table_is_read_in_its_own_order)
+{
+	sqlite3 *db;
+	assert(sqlite3_open(":memory:", &db) == SQLITE_OK);
+	run_sql(db, "CREATE TABLE brand (id INTEGER PRIMARY KEY, name TEXT); CREATE TABLE item (id INTEGER PRIMARY KEY, brand INT, price INT, note);"
+		    "CREATE INDEX by_brand ON item (brand); CREATE INDEX by_price ON item (price); ANALYZE;"
+		    "INSERT INTO sqlite_stat1 VALUES ('brand', NULL, '20000'), ('item', 'by_brand', '1000000 50'), ('item', 'by_price', '1000000 1')");
+	SUMMARY(db, "brand", "id", 20000, 0, 20000, 5e-5, 0, 0, 0, 19999);
+	SUMMARY(db, "item", "id", 1e6, 0, 1e6, 1e-6, 0, 0, 0, 1e6);
+	SUMMARY(db, "item", "brand", 1e6, 0, 20000, 5e-5, 1, 0, 0, 19999);
+	SUMMARY(db, "item", "price", 1e6, 0, 1e6, 1e-6, 1, 0, 0, 1e6);
+	run_sql(db, "ANALYZE sqlite_schema");
+	assert_begins(db, "brand b JOIN item i ON i.brand = b.id", "SCAN i");
+	assert_begins(db, "brand b JOIN item i ON i.brand = b.id WHERE b.id < 200", "SEARCH b");
+	assert_begins(db, "item WHERE price < 150000", "SCAN item");
+	assert_begins(db, "item WHERE price < 20000", "INDEX by_price");
+	sqlite3_close(db);
+}
+
 TEST(wide_range_beats_a_scattered_index_that_only_spares_a_sort)
 {
 	sqlite3 *db = open_items();
