@@ -155,9 +155,33 @@ public interface Versions {
 	void reset(String ref) throws SQLException;
 
 	/**
-	 * Like {@link #reset}, but also undo migrations that have changed tables without
-	 * versions. These tables stay as they are, so remove such a script before the next
-	 * start.
+	 * Like {@link #reset(String)}, but only if nobody has changed the branch since a user
+	 * has looked at it.
+	 * @param ref a reference to the commit
+	 * @param fingerprint the {@link #fingerprint} of that time
+	 * @throws SQLException with the SQLState 55000 if the branch has another fingerprint,
+	 * in which case nothing is changed
+	 */
+	default void reset(String ref, String fingerprint) throws SQLException {
+		throw unsupported("reset");
+	}
+
+	/**
+	 * Return a text that stands for the last commit of this branch and its uncommitted
+	 * changes, without those of an open transaction. Call it before you read what a user
+	 * is to confirm, and pass it to {@link #reset(String, String)} or
+	 * {@link #deleteBranch(String, String)}.
+	 * @return the fingerprint
+	 * @throws SQLException if it fails
+	 */
+	default String fingerprint() throws SQLException {
+		throw unsupported("fingerprint");
+	}
+
+	/**
+	 * Like {@link #reset(String)}, but also undo migrations that have changed tables
+	 * without versions. These tables stay as they are, so remove such a script before the
+	 * next start.
 	 * @param ref a reference to the commit
 	 * @throws SQLException if it fails, in which case nothing is changed
 	 */
@@ -315,6 +339,18 @@ public interface Versions {
 	 * @throws SQLException if it fails
 	 */
 	void deleteBranch(String name) throws SQLException;
+
+	/**
+	 * Like {@link #deleteBranch(String)}, but only if nobody has changed that branch
+	 * since a user has looked at it.
+	 * @param name the name
+	 * @param fingerprint the {@link #fingerprint} that it had then
+	 * @throws SQLException with the SQLState 55000 if the branch has another fingerprint,
+	 * in which case nothing is changed
+	 */
+	default void deleteBranch(String name, String fingerprint) throws SQLException {
+		throw unsupported("deleteBranch");
+	}
 
 	/**
 	 * Return all tags.

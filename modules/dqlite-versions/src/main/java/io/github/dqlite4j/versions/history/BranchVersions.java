@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -29,6 +30,7 @@ import io.github.dqlite4j.versions.internal.branches.BranchChanges;
 import io.github.dqlite4j.versions.internal.branches.BranchList;
 import io.github.dqlite4j.versions.internal.branches.Branches;
 import io.github.dqlite4j.versions.internal.branches.EarlierTables;
+import io.github.dqlite4j.versions.internal.branches.Fingerprint;
 import io.github.dqlite4j.versions.internal.branches.Merges;
 import io.github.dqlite4j.versions.internal.branches.References;
 import io.github.dqlite4j.versions.internal.branches.Review;
@@ -364,12 +366,31 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public void reset(String ref) throws SQLException {
-		runApart(() -> changes().reset(resolve(ref).hash(), false));
+		runApart(() -> changes().reset(targetOfReset(ref), false, null));
+	}
+
+	@Override
+	public void reset(String ref, String fingerprint) throws SQLException {
+		Objects.requireNonNull(fingerprint, "The fingerprint is null");
+		runApart(() -> changes().reset(targetOfReset(ref), false, fingerprint));
+	}
+
+	/**
+	 * Return the hash of a commit, or {@code null} for the last one. Which that is must
+	 * be read under the lock, or a commit that comes first would be undone.
+	 */
+	private @Nullable String targetOfReset(String ref) throws SQLException {
+		return new References(present(), this.branch, this.branches).isHead(ref) ? null : resolve(ref).hash();
+	}
+
+	@Override
+	public String fingerprint() throws SQLException {
+		return new Fingerprint(this.branches, this.branch).read();
 	}
 
 	@Override
 	public void resetForced(String ref) throws SQLException {
-		runApart(() -> changes().reset(resolve(ref).hash(), true));
+		runApart(() -> changes().reset(targetOfReset(ref), true, null));
 	}
 
 	@Override
@@ -494,6 +515,12 @@ public final class BranchVersions implements Versions {
 	@Override
 	public void deleteBranch(String name) throws SQLException {
 		runApart(() -> branchList().delete(List.of(name), true));
+	}
+
+	@Override
+	public void deleteBranch(String name, String fingerprint) throws SQLException {
+		Objects.requireNonNull(fingerprint, "The fingerprint is null");
+		runApart(() -> branchList().deleteUnchanged(name, fingerprint));
 	}
 
 	/**

@@ -83,8 +83,10 @@ public record BranchChanges(Branches branches, String branch) {
 				doubt = outcome.isInDoubt() ? ex : doubt;
 				boolean locked = (ex.getErrorCode() & 0xff) == BUSY;
 				if (attempt == ATTEMPTS || locked || !outcome.isNotApplied() && !outcome.isInDoubt()) {
-					// without a connection, an earlier attempt stays in doubt
-					throw (doubt != null && state.startsWith("08")) ? doubt : ex;
+					// without a connection, an earlier attempt stays in doubt,
+					// and it may itself be what has changed a fingerprint
+					boolean undecided = state.startsWith("08") || ex instanceof Fingerprint.MismatchException;
+					throw (doubt != null && undecided) ? doubt : ex;
 				}
 			}
 		}
@@ -130,10 +132,15 @@ public record BranchChanges(Branches branches, String branch) {
 
 	/**
 	 * Reset the branch to a commit.
+	 * @param target the hash of the commit, or {@code null} for the last one
 	 * @param forced whether to undo even scripts that have {@link LastingChanges}
+	 * @param fingerprint the {@link Fingerprint} that the branch must have, or
+	 * {@code null}
 	 */
-	public void reset(String hash, boolean forced) throws SQLException {
+	public void reset(@Nullable String target, boolean forced, @Nullable String fingerprint) throws SQLException {
 		rewrite((repository) -> {
+			new Fingerprint(this.branches, this.branch).require(repository, fingerprint);
+			String hash = (target != null) ? target : repository.log().head().hash();
 			LastingChanges lasting = new LastingChanges(repository.database(),
 					forced ? List.of() : scriptsAfter(repository, hash));
 			RewrittenRows rewritten = RewrittenRows.beforeDiscarding(repository, History.ALL_TABLES);

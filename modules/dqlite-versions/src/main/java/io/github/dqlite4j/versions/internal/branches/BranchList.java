@@ -72,13 +72,7 @@ public record BranchList(Repository present, String branch, Branches branches) {
 		}
 		this.branches.withSharedRegistry((all) -> {
 			for (String name : names) {
-				if (name.equals(Versions.MAIN) || name.equals(this.branch)) {
-					throw new SQLException(
-							"The branch '" + name + "' can't be deleted: it is "
-									+ (name.equals(Versions.MAIN) ? "the main branch"
-											: "the branch of this connection"),
-							SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
-				}
+				requireDeletable(name);
 				if (!force) {
 					requireMerged(name);
 				}
@@ -88,10 +82,30 @@ public record BranchList(Repository present, String branch, Branches branches) {
 				}
 			}
 			for (String name : new LinkedHashSet<>(names)) {
-				all.delete(name);
+				all.delete(name, null);
 			}
 			return true;
 		});
+	}
+
+	/**
+	 * Delete a branch with all its changes, if it still has a {@link Fingerprint}.
+	 */
+	public void deleteUnchanged(String name, String fingerprint) throws SQLException {
+		requireDeletable(name);
+		this.branches.withSharedRegistry((all) -> {
+			all.delete(name, fingerprint);
+			return true;
+		});
+	}
+
+	private void requireDeletable(String name) throws SQLException {
+		if (name.equals(Versions.MAIN) || name.equals(this.branch)) {
+			throw new SQLException(
+					"The branch '" + name + "' can't be deleted: it is "
+							+ (name.equals(Versions.MAIN) ? "the main branch" : "the branch of this connection"),
+					SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+		}
 	}
 
 	/**

@@ -365,8 +365,9 @@ public final class Branches {
 
 	/**
 	 * Delete a branch, and free the memory of its database.
+	 * @param fingerprint the {@link Fingerprint} that it must have, or {@code null}
 	 */
-	public void delete(String name) throws SQLException {
+	public void delete(String name, @Nullable String fingerprint) throws SQLException {
 		Instant now = Instant.now();
 		int number = number(name);
 		MergedHistory.keepBeforeDeleting(this, name);
@@ -375,6 +376,10 @@ public final class Branches {
 				Database database = new Database(connection);
 				database.run("PRAGMA foreign_keys=OFF");
 				database.atomically(() -> {
+					// an attempt whose response was lost may have removed the name
+					if (fingerprint != null && names().contains(name)) {
+						new Fingerprint(this, name).require(new Repository(database), fingerprint);
+					}
 					if (withRegistry((registry) -> registry.update("""
 							UPDATE branch SET ready = 0, name = NULL, since = ?1
 							WHERE number = ?2 AND (name = ?3 OR since = ?1)""", now, number, name)) == 0) {

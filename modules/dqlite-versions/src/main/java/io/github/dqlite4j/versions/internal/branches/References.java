@@ -70,6 +70,15 @@ public record References(Repository present, String branch, Branches branches) {
 		return ANCESTOR.matcher(ref).matches();
 	}
 
+	/**
+	 * Return whether a reference means the last commit of this branch, whichever that is.
+	 */
+	public boolean isHead(String ref) throws SQLException {
+		return ref.equals("HEAD") || ref.equals(this.branch)
+				|| ref.equalsIgnoreCase("HEAD") && !this.branches.names().contains(ref)
+						&& this.branches.tags().stream().noneMatch((tag) -> tag.name().equals(ref));
+	}
+
 	static boolean isHash(String ref) {
 		return HASH.matcher(ref).matches();
 	}

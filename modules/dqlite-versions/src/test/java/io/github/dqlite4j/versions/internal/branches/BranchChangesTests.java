@@ -38,4 +38,14 @@ class BranchChangesTests {
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("55000"));
 	}
 
+	@Test
+	void changeStaysInDoubtIfItMayHaveChangedTheFingerprintItself() {
+		Iterator<SQLException> failures = List
+			.of(new SQLException("failed", "08007"), new Fingerprint.MismatchException("main"))
+			.iterator();
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> BranchChanges.repeat(() -> {
+			throw failures.next();
+		})).satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("08007"));
+	}
+
 }
