@@ -1,16 +1,16 @@
 import { enableBranches } from './branches.js';
 import { watchCluster } from './cluster.js';
-import { notify } from './dom.js';
-import { enableEmployeeForm } from './employee-form.js';
 import { followChanges } from './live.js';
 import { enableMerge } from './merge.js';
-import { showTeams } from './teams.js';
+import { showError } from './notice.js';
+import { refresh } from './page.js';
+import { enableTeams } from './teams.js';
 import { enableVersions } from './versions.js';
 
-enableEmployeeForm();
-enableBranches(showTeams);
-enableVersions(showTeams);
-enableMerge(showTeams);
+enableTeams();
+enableBranches();
+enableVersions();
+enableMerge();
 watchCluster();
-showTeams().catch((error) => notify(error.message, true));
-followChanges(() => showTeams({ keepInput: true }));
+refresh().catch(showError);
+followChanges(() => refresh({ keepInput: true }));

@@ -1,14 +1,15 @@
 import { element } from './dom.js';
 
-const names = {};
+const names = { team_id: new Map(), employee_id: new Map() };
 const KINDS = { added: 'New', changed: 'Changed', removed: 'Deleted' };
 
 /**
  * Stores the names of teams and employees, which are shown instead of their IDs.
  */
-export function learnNames(teams, employees) {
-	names.team_id = new Map(teams.map((team) => [team.id, team.name]));
-	names.employee_id = new Map(employees.map((person) => [person.id, `${person.firstName} ${person.lastName}`]));
+export function learnNames(teams, employees, { onlyUnknown = false } = {}) {
+	for (const [known, records] of [[names.team_id, teams], [names.employee_id, employees]]) {
+		records.filter(({ id }) => !onlyUnknown || !known.has(id)).forEach(({ id, name }) => known.set(id, name));
+	}
 }
 
 /**
@@ -45,13 +46,16 @@ function rowGroup(change) {
  * Returns the text of a cell.
  */
 export function cellText(row, column) {
-	return String(names[column]?.get(row[column]) ?? row[column] ?? '');
+	return column in names ? names[column].get(row[column]) ?? `a deleted ${words(column)}` : String(row[column] ?? '');
 }
 
 /**
  * Returns the display name of a row.
  */
 export function rowName(table, row) {
+	if (table === 'team_member') {
+		return `${cellText(row, 'employee_id')} in ${cellText(row, 'team_id')}`;
+	}
 	const name = [row.first_name, row.last_name, row.name].filter(Boolean).join(' ');
 	return name || words(table);
 }

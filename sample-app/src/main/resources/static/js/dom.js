@@ -63,38 +63,3 @@ export function showFigure(id, value, note, tone = '') {
 	figure.children[1].textContent = value;
 	figure.children[2].textContent = note;
 }
-
-/**
- * Shows a message, which screen readers announce.
- */
-export function notify(text, isError = false) {
-	const notice = document.getElementById('notice');
-	notice.classList.toggle('error', isError);
-	notice.textContent = text;
-}
-
-/**
- * Runs the action of a button. Disables the button while the action runs, and shows errors.
- */
-export async function whileDisabled(button, action) {
-	button.disabled = true;
-	try {
-		await action();
-	}
-	catch (error) {
-		notify(error.message, true);
-	}
-	finally {
-		button.disabled = false;
-	}
-}
-
-/**
- * Runs an action when a form is submitted.
- */
-export function onSubmit(form, action) {
-	form.addEventListener('submit', (event) => {
-		event.preventDefault();
-		whileDisabled(event.submitter, () => action(form));
-	});
-}

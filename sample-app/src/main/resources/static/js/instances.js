@@ -13,11 +13,12 @@ export const instances = await fetch('actuator/info')
 export let current = instances.find((instance) => new URL(instance.url).port === location.port);
 
 /**
- * Sends later requests to the next instance, because this one did not respond.
+ * Sends later requests and the links of the page to the next instance, because this one did not respond.
  */
 export function leave(instance) {
 	if (instance && instance === current) {
 		current = instances[(instances.indexOf(instance) + 1) % instances.length];
+		document.querySelectorAll('a:not([href^="#"])').forEach((link) => link.href = new URL(link.pathname, current.url));
 	}
 }
 

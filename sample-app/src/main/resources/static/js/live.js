@@ -1,5 +1,5 @@
-import { notify } from './dom.js';
 import { current } from './instances.js';
+import { showError } from './notice.js';
 
 const RETRY_MILLIS = 1000;
 
@@ -64,7 +64,7 @@ async function catchUp() {
 		}
 		catch (error) {
 			if (error.status < 500) {
-				notify(error.message, true);
+				showError(error);
 			}
 			else {
 				outdated = true;

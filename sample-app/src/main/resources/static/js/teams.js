@@ -1,59 +1,65 @@
-import { element, keepingChoices, notify, updateChildren, whileDisabled } from './dom.js';
-import { request } from './http.js';
-import { showVersions } from './versions.js';
+import { element, keepingChoices, updateChildren } from './dom.js';
+import { employeeForm, fullName, teamForm } from './forms.js';
+import { newKey, request } from './http.js';
+import { act, onSubmit } from './page.js';
 
 const cards = document.getElementById('teams');
 const choice = document.getElementById('team');
 
+let shown = { teams: [], employees: [] };
 let changed = new Set();
-let loading = Promise.resolve();
 
 /**
- * Returns the full name of an employee.
+ * Lets the links in the cards open the forms.
  */
-export function fullName(person) {
-	return `${person.firstName} ${person.lastName}`.trim();
+export function enableTeams() {
+	cards.addEventListener('click', (event) => {
+		const { employee, team } = event.target.dataset;
+		if (employee || team) {
+			event.preventDefault();
+			const [form, records] = employee ? [employeeForm, shown.employees] : [teamForm, shown.teams];
+			form.edit(records.find(({ id }) => String(id) === (employee ?? team)));
+		}
+	});
 }
 
 /**
- * Loads and shows teams and employees, and marks those that were changed since the last commit.
- * With keepInput, open questions of a merge or a revert stay.
+ * Shows teams and employees, and marks those that were changed since the last commit.
  */
-export function showTeams({ keepInput = false } = {}) {
-	// one after the other, or a slow answer could replace a newer one
-	const next = () => load(keepInput);
-	loading = loading.then(next, next);
-	return loading;
-}
-
-async function load(keepInput) {
-	const [teams, employees] = await Promise.all([
-		request('GET', 'api/teams/summary'),
-		request('GET', 'api/employees')
-	]);
-	changed = await showVersions(teams, employees, keepInput);
+export function showTeams(teams, employees, uncommitted) {
+	shown = { teams, employees };
+	changed = new Set(uncommitted.map(({ table, from, to }) => {
+		const row = to ?? from;
+		return table === 'team_member' ? `team ${row.team_id}` : `${table} ${row.id}`;
+	}));
 	const placed = new Set(teams.flatMap((team) => team.members).map((person) => person.id));
 	const others = employees.filter((person) => !placed.has(person.id));
-	const shown = teams.map((team) => teamCard(team, employees));
+	const all = teams.map((team) => teamCard(team, employees));
 	if (others.length > 0) {
-		shown.push(card('no-team', 'Without a team', false, others, (person) => personItem(person)));
+		all.push(card('no-team', 'Without a team', false, others, (person) => personItem(person)));
 	}
-	keepingChoices(cards, () => updateChildren(cards, shown));
+	keepingChoices(cards, () => updateChildren(cards, all));
 	cards.setAttribute('aria-busy', 'false');
 	showChoice(teams);
 }
 
+/**
+ * Lists the teams for a new employee. A chosen one stays even if it is gone, so that the employee is not
+ * silently added without it.
+ */
 function showChoice(teams) {
-	const chosen = choice.value;
-	const options = teams.map((team) => element('option', { value: team.id }, team.name));
-	updateChildren(choice, [choice.options[0], ...options]);
-	choice.value = teams.some((team) => String(team.id) === chosen) ? chosen : '';
+	const chosen = choice.selectedOptions[0];
+	const options = [choice.options[0], ...teams.map((team) => element('option', { value: team.id }, team.name))];
+	updateChildren(choice, options.some(({ value }) => value === chosen.value) ? options : [...options, chosen]);
+	choice.value = chosen.value;
 }
 
 function teamCard(team, employees) {
 	const inTeam = new Set(team.members.map((person) => person.id));
 	const candidates = employees.filter((person) => !inTeam.has(person.id));
 	const created = card(cardId(team), team.name, changed.has(`team ${team.id}`), team.members, (person) => memberItem(team, person));
+	created.querySelector('.card-head').append(
+		element('a', { href: '#team-form', 'data-team': team.id, 'aria-label': `Edit the team ${team.name}` }, 'Edit'));
 	if (candidates.length > 0) {
 		created.append(joinForm(team, candidates));
 	}
@@ -87,8 +93,8 @@ function mark(isChanged) {
 function memberItem(team, person) {
 	const button = element('button',
 		{ type: 'button', class: 'quiet', 'aria-label': `Remove ${fullName(person)} from ${team.name}` }, '×');
-	button.addEventListener('click', () => whileDisabled(button, () => changeMember('DELETE', team, person,
-		`${fullName(person)} left ${team.name}`)));
+	const keys = new Map();
+	button.addEventListener('click', () => act(button, () => changeMember('DELETE', team, person, keys)));
 	return personItem(person, button);
 }
 
@@ -99,19 +105,23 @@ function joinForm(team, candidates) {
 	const button = element('button', { type: 'submit' }, 'Add');
 	const form = element('form', { class: 'join' },
 		element('label', { for: id, class: 'visually-hidden' }, `Person to add to ${team.name}`), select, button);
-	form.addEventListener('submit', (event) => {
-		event.preventDefault();
-		const person = candidates[select.selectedIndex];
-		whileDisabled(button, () => changeMember('PUT', team, person, `${fullName(person)} joined ${team.name}`));
-	});
+	const keys = new Map();
+	onSubmit(form, () => changeMember('PUT', team, candidates[select.selectedIndex], keys));
 	return form;
 }
 
-async function changeMember(method, team, person, message) {
-	await request(method, `api/teams/${team.id}/members/${person.id}`);
-	await showTeams();
-	notify(message);
+/**
+ * Adds or removes a member. The keys are those of a control's attempts that have failed, by person.
+ */
+async function changeMember(method, team, person, keys) {
+	keys.set(person.id, keys.get(person.id) ?? newKey());
+	await request(method, `api/teams/${team.id}/members/${person.id}`, undefined, { key: keys.get(person.id) }).catch((error) => {
+		throw error.status === 404 && !error.isMissingBranch
+			? new Error(`Nothing was changed: someone else has deleted ${fullName(person)} or the team ${team.name}`) : error;
+	});
+	keys.delete(person.id);
 	document.getElementById(cardId(team))?.focus();
+	return `${fullName(person)} ${method === 'PUT' ? 'joined' : 'left'} ${team.name}`;
 }
 
 function cardId(team) {

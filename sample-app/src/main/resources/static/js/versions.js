@@ -1,67 +1,70 @@
-import { showBranches } from './branches.js';
 import { decisions, questions } from './conflicts.js';
-import { diffTable, learnNames } from './diff.js';
-import { element, notify, onSubmit, updateChildren, whileDisabled } from './dom.js';
+import { diffTable } from './diff.js';
+import { element, updateChildren } from './dom.js';
 import { branch, request } from './http.js';
 import { clearPreview } from './merge.js';
+import { dropOutdatedError, errorUntil, showError } from './notice.js';
+import { act, onSubmit } from './page.js';
 
-const panel = document.getElementById('versions');
-const history = document.getElementById('history');
 const changes = document.getElementById('changes');
 const commitForm = document.getElementById('commit-form');
 const discard = document.getElementById('discard');
 const log = document.getElementById('log');
 
-let refresh;
-let head;
+/**
+ * The state of the branch that the page shows. Each operation sends its fingerprint, so the server
+ * refuses to touch changes that the user has not seen.
+ */
+export let status;
 
 /**
  * Enables the forms to commit and to discard uncommitted changes.
  */
-export function enableVersions(refreshPage) {
-	refresh = refreshPage;
-	onSubmit(commitForm, async (form) => {
-		const { message } = await request('POST', 'api/versions/commits', { message: form.elements.namedItem('message').value });
-		form.reset();
-		await refresh();
-		notify(`Committed “${message}” to ${branch}`);
+export function enableVersions() {
+	onSubmit(commitForm, commit);
+	discard.addEventListener('click', () => reset(discard, status.commits[0],
+		`Discard ${uncommittedRows(status.changes)} of ${branch}?`, 'The changes were discarded'));
+}
+
+export function showVersions(loaded, keepInput) {
+	status = loaded;
+	document.getElementById('history').hidden = false;
+	showChanges(status.changes);
+	if (!keepInput) {
+		clearPreview();
+	}
+	updateChildren(log, status.commits.map(logItem), (old, item) => keepInput && old.dataset.hash === item.dataset.hash);
+	log.querySelectorAll('.reset').forEach((control, index) => {
+		control.hidden = index === 0 || !status.resettable.includes(status.commits[index].hash);
 	});
-	discard.addEventListener('click', () => reset(discard, head, 'Discard all uncommitted changes',
-		'The changes were discarded'));
 }
 
 /**
- * Loads and shows the versions of the branch. Returns the uncommitted rows, such as
- * "employee 7", or none if the database has no versions (404).
+ * Returns a text such as "2 uncommitted changes".
  */
-export async function showVersions(teams, employees, keepInput) {
-	let loaded;
-	try {
-		loaded = await Promise.all(['branches', 'changes', 'commits'].map((what) => request('GET', `api/versions/${what}`)));
+export function uncommittedRows({ length }) {
+	return `${length} uncommitted ${length === 1 ? 'change' : 'changes'}`;
+}
+
+/**
+ * Stops a merge or a revert, which would commit the uncommitted changes along with its own.
+ */
+export function requireCommitted(participle) {
+	const count = status.changes.length;
+	if (count > 0) {
+		throw errorUntil(() => status.changes.length !== count,
+			`Nothing was ${participle}: ${branch} has ${uncommittedRows(status.changes)}. Commit or discard first`);
 	}
-	catch (error) {
-		if (error.status === 404) {
-			return new Set();
-		}
-		throw error;
+}
+
+async function commit(form) {
+	const field = form.elements.namedItem('message');
+	const [message, on] = [field.value, branch];
+	await request('POST', 'api/versions/commits', { message, fingerprint: status.fingerprint });
+	if (field.value === message) {
+		form.reset();
 	}
-	const [branches, uncommitted, commits] = loaded;
-	panel.hidden = history.hidden = false;
-	head = commits[0];
-	learnNames(teams, employees);
-	const merging = document.getElementById('merge-from').value;
-	showBranches(branches);
-	showChanges(uncommitted);
-	if (!keepInput || !branches.includes(merging)) {
-		clearPreview();
-	}
-	updateChildren(log, commits.map((commit, index) => logItem(commit, index === commits.length - 1)),
-		(old, item) => keepInput && old.dataset.hash === item.dataset.hash);
-	log.querySelectorAll('.reset').forEach((control, index) => control.hidden = index === 0);
-	return new Set(uncommitted.map(({ table, from, to }) => {
-		const row = to ?? from;
-		return table === 'team_member' ? `team ${row.team_id}` : `${table} ${row.id}`;
-	}));
+	return `Committed “${message}” to ${on}`;
 }
 
 function showChanges(uncommitted) {
@@ -72,16 +75,20 @@ function showChanges(uncommitted) {
 	updateChildren(changes, count === 0 ? [] : [diffTable('Uncommitted changes', uncommitted)]);
 }
 
-function logItem(commit, isFirst) {
+function logItem(commit) {
 	const date = new Date(commit.date).toLocaleString('en', { dateStyle: 'medium', timeStyle: 'short' });
 	const what = [commit.message, element('div', { class: 'title' }, `${commit.author.name}, ${date}`)];
-	const item = element('li', { 'data-hash': commit.hash }, isFirst ? element('div', {}, ...what) : details(commit, what));
-	if (!isFirst) {
-		const label = `Revert “${commit.message}”`;
-		item.append(button('Revert', label, (source) => whileDisabled(source, () => revert(commit, item))));
+	const item = element('li', { 'data-hash': commit.hash });
+	if (status.revertible.includes(commit.hash)) {
+		item.append(details(commit, what),
+			button('Revert', `Revert “${commit.message}”`, (source) => act(source, () => revert(commit, item))));
 	}
-	const question = `Undo everything after “${commit.message}”`;
-	const resetButton = button('Reset to here', question, (source) => reset(source, commit, question,
+	else {
+		item.append(element('div', {}, ...what));
+	}
+	const label = `Undo everything after “${commit.message}”`;
+	const resetButton = button('Reset to here', label, (source) => reset(source, commit,
+		`${label} on ${branch}${status.changes.length > 0 ? `, including ${uncommittedRows(status.changes)}` : ''}?`,
 		`The data was reset to “${commit.message}”`));
 	resetButton.classList.add('reset');
 	item.append(resetButton);
@@ -93,7 +100,7 @@ function details(commit, what) {
 	created.addEventListener('toggle', () => created.open
 		&& request('GET', `api/versions/changes?from=${commit.hash}~1&to=${commit.hash}`)
 			.then((rows) => created.replaceChildren(created.firstChild, diffTable('Changes of this commit', rows)))
-			.catch((error) => notify(error.message, true)));
+			.catch(showError));
 	return created;
 }
 
@@ -104,10 +111,10 @@ function button(text, label, action) {
 }
 
 function reset(source, commit, question, message) {
-	return confirm(`${question}?`) && whileDisabled(source, async () => {
-		await request('POST', 'api/versions/reset', { commit: commit.hash });
-		await refresh();
-		notify(message);
+	const { fingerprint } = status;
+	return confirm(question) && act(source, async () => {
+		await request('POST', 'api/versions/reset', { commit: commit.hash, fingerprint });
+		return message;
 	});
 }
 
@@ -115,19 +122,21 @@ function reset(source, commit, question, message) {
  * Reverts a commit. If its cells have changed again since, asks below it which values to keep.
  */
 async function revert(commit, item, chosen) {
+	requireCommitted('reverted');
 	try {
-		await request('POST', 'api/versions/revert', { commit: commit.hash, decisions: chosen });
+		await request('POST', 'api/versions/revert', { commit: commit.hash, decisions: chosen, fingerprint: status.fingerprint });
 	}
 	catch (error) {
-		item.querySelector('form')?.remove();
 		if (error.conflicts?.length > 0) {
-			item.append(revertForm(commit, item, error.conflicts));
-			item.querySelector('input').focus();
+			const form = revertForm(commit, item, error.conflicts);
+			item.querySelector('form')?.remove();
+			item.append(form);
+			form.querySelector('input').focus();
+			throw errorUntil(() => !form.isConnected, error.message);
 		}
 		throw error;
 	}
-	await refresh();
-	notify(`“${commit.message}” was reverted`);
+	return `“${commit.message}” was reverted`;
 }
 
 function revertForm(commit, item, conflicts) {
@@ -136,6 +145,9 @@ function revertForm(commit, item, conflicts) {
 		...questions(conflicts, 'as it is now', 'as it was before this commit'),
 		element('button', { type: 'submit' }, 'Revert with these choices'));
 	onSubmit(form, () => revert(commit, item, decisions(form)));
-	form.append(button('Cancel', 'Do not revert', () => form.remove()));
+	form.append(button('Cancel', 'Do not revert', () => {
+		form.remove();
+		dropOutdatedError();
+	}));
 	return form;
 }

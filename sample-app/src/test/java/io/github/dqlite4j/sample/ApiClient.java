@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
+import com.jayway.jsonpath.JsonPath;
 import io.github.dqlite4j.sample.employee.EmployeeResponse;
 import io.github.dqlite4j.sample.team.TeamResponse;
 import io.github.dqlite4j.sample.team.TeamSummary;
@@ -38,6 +39,23 @@ class ApiClient {
 
 	ResponseSpec post(String uri, Object body) {
 		return this.client.post().uri(uri).contentType(MediaType.APPLICATION_JSON).body(body).exchange();
+	}
+
+	ResponseSpec post(String uri, Object body, UUID key) {
+		return this.client.post()
+			.uri(uri)
+			.header("Idempotency-Key", key.toString())
+			.contentType(MediaType.APPLICATION_JSON)
+			.body(body)
+			.exchange();
+	}
+
+	/**
+	 * Return a part of the response to a successful GET.
+	 */
+	<T> T read(String uri, String jsonPath) {
+		return JsonPath.read(get(uri).expectStatus().isOk().expectBody(String.class).returnResult().getResponseBody(),
+				jsonPath);
 	}
 
 	ResponseSpec putBody(String uri, Object body, Object... variables) {

@@ -164,7 +164,8 @@ class BadRequestTests {
 
 	private static void expectInvalidField(ResponseSpec response, String field, String message) {
 		expectProblem(response, HttpStatus.BAD_REQUEST).jsonPath("$.detail")
-			.isEqualTo("The body has invalid fields")
+			.isEqualTo(
+					"Nothing was saved: the " + field.replace("Name", " name").replace("Date", " date") + " " + message)
 			.jsonPath("$.errors.length()")
 			.isEqualTo(1)
 			.jsonPath("$.errors[0].field")

@@ -37,6 +37,8 @@ final class Browser implements AutoCloseable {
 
 	private final BlockingQueue<JsonNode> messages = new LinkedBlockingQueue<>();
 
+	private final BlockingQueue<String> questions = new LinkedBlockingQueue<>();
+
 	private final Process process;
 
 	private final WebSocket socket;
@@ -47,7 +49,8 @@ final class Browser implements AutoCloseable {
 		Path profile = Files.createTempDirectory(Path.of("target"), "chromium").toAbsolutePath();
 		List<String> command = new ArrayList<>(List.of(program.toString(), "--headless=new", "--disable-gpu",
 				"--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync",
-				"--disable-quic", "--remote-debugging-port=0", "--user-data-dir=" + profile, "about:blank"));
+				"--disable-quic", "--lang=en-US", "--remote-debugging-port=0", "--user-data-dir=" + profile,
+				"about:blank"));
 		if (System.getProperty("user.name").equals("root")) {
 			// Chromium does not start as root otherwise
 			command.add("--no-sandbox");
@@ -67,7 +70,8 @@ final class Browser implements AutoCloseable {
 		this.socket = client.newWebSocketBuilder()
 			.buildAsync(URI.create(page.get("webSocketDebuggerUrl").asString()), new Listener())
 			.join();
-		send("Page.addScriptToEvaluateOnNewDocument", Map.of("source", "window.confirm = () => true"));
+		send("Page.addScriptToEvaluateOnNewDocument",
+				Map.of("source", "window.realConfirm = confirm; window.confirm = () => true"));
 		send("Page.enable", Map.of());
 	}
 
@@ -121,6 +125,74 @@ final class Browser implements AutoCloseable {
 					.isTrue());
 	}
 
+	String textOf(String selector) {
+		return evaluate("document.querySelector('" + selector + "')?.textContent ?? ''").asString();
+	}
+
+	String valueOf(String selector) {
+		return evaluate("document.querySelector('" + selector + "')?.value ?? ''").asString();
+	}
+
+	void awaitText(String selector, String text) {
+		Awaiting.untilAsserted(selector,
+				() -> assertThat(textOf(selector)).as(() -> "notice: " + textOf("#notice")).contains(text));
+	}
+
+	/**
+	 * Load the sample's page, and wait for its data.
+	 */
+	void open(String url) {
+		// the former page must not be taken for the new one
+		evaluate("document.getElementById('teams')?.remove()");
+		send("Page.navigate", Map.of("url", url));
+		awaitTrue("document.getElementById('teams')?.ariaBusy === 'false'");
+	}
+
+	void choose(String selector, Object value) {
+		awaitTrue("[...document.querySelector('" + selector + "').options].some((each) => each.value === '" + value
+				+ "')");
+		evaluate("Object.assign(document.querySelector('" + selector + "'), { value: '" + value
+				+ "' }).dispatchEvent(new Event('change', { bubbles: true }))");
+	}
+
+	/**
+	 * Click an element that asks a question, and leave that open. Other questions are
+	 * confirmed at once.
+	 * @return the question
+	 */
+	String ask(String selector) {
+		focus(selector);
+		evaluate("""
+				window.confirm = (text) => { window.confirm = () => true; return realConfirm(text); };
+				setTimeout(() => document.querySelector('%s').click())""".formatted(selector));
+		return Awaiting.value("a question", this.questions::poll, (question) -> true);
+	}
+
+	void answer(boolean confirmed) {
+		send("Page.handleJavaScriptDialog", Map.of("accept", confirmed));
+	}
+
+	/**
+	 * Press the keys of some digits in an element.
+	 */
+	void typeDigits(String selector, String digits) {
+		focus(selector);
+		for (String digit : digits.split("")) {
+			send("Input.dispatchKeyEvent", Map.of("type", "keyDown", "key", digit, "text", digit));
+			send("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", digit));
+		}
+	}
+
+	/**
+	 * Type an employee with the last name Sample into the empty form.
+	 */
+	void typeEmployee(String firstName) {
+		type("#firstName", firstName);
+		type("#lastName", "Sample");
+		type("#title", "Tester");
+		typeDigits("#startDate", "01012024");
+	}
+
 	/**
 	 * Replace the text of a field as if by the keyboard.
 	 */
@@ -146,7 +218,7 @@ final class Browser implements AutoCloseable {
 
 	private void focus(String selector) {
 		String element = "document.querySelector('" + selector + "')";
-		awaitTrue(element + " !== null");
+		awaitTrue(element + "?.checkVisibility() && !" + element + ".disabled");
 		evaluate(element + ".focus()");
 		assertThat(evaluate("document.activeElement === " + element).asBoolean()).as("%s has the focus", selector)
 			.isTrue();
@@ -166,7 +238,11 @@ final class Browser implements AutoCloseable {
 		public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
 			this.text.append(data);
 			if (last) {
-				Browser.this.messages.add(Browser.this.json.readTree(this.text.toString()));
+				JsonNode message = Browser.this.json.readTree(this.text.toString());
+				if (message.path("method").asString("").equals("Page.javascriptDialogOpening")) {
+					Browser.this.questions.add(message.path("params").path("message").asString());
+				}
+				Browser.this.messages.add(message);
 				this.text.setLength(0);
 			}
 			socket.request(1);

@@ -76,7 +76,8 @@ class BrowserTests {
 
 	private void changeFirstName(String former, String firstName, String branch) {
 		this.browser.press("[data-employee=\"" + this.id + "\"]", "Enter");
-		this.browser.awaitTrue("document.getElementById('form-title').textContent === 'Edit " + former + " Sample'");
+		this.browser
+			.awaitTrue("document.getElementById('employee-title').textContent === 'Edit " + former + " Sample'");
 		this.browser.type("#firstName", firstName);
 		this.browser.press("#firstName", "Enter");
 		awaitNotice(firstName + " Sample was changed");
@@ -95,6 +96,7 @@ class BrowserTests {
 	private void createBranch() {
 		this.browser.type("#branch-name", this.branch);
 		this.browser.press("#branch-name", "Enter");
+		awaitNotice("The branch " + this.branch + " was created");
 		awaitPage(this.branch);
 	}
 
@@ -130,11 +132,14 @@ class BrowserTests {
 					"Not included: 1 row that " + this.branch + " has not committed")
 			.doesNotContain("Ada");
 		assertThat(person()).contains("Timothy Sample");
-		this.browser.press("#merge-form button", "Enter");
+		assertThat(this.browser.ask("#merge-form button"))
+			.contains("has 1 uncommitted change, which the merge leaves out");
+		this.browser.answer(true);
 		awaitNotice(this.branch + " was merged into main");
 		assertThat(person()).contains("<b>Tim</b> Sample");
 		assertThat(textOf("#preview")).isEmpty();
 		choose("branch", this.branch);
+		awaitPage(this.branch);
 		this.browser.press("#delete-branch", "Enter");
 		awaitNotice("The branch " + this.branch + " was deleted");
 		assertThat(textOf("#versions")).doesNotContain(this.branch);

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.sample;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -7,8 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.sample.launcher.LocalCluster;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 
@@ -24,16 +27,31 @@ final class ClusterCommand implements AutoCloseable {
 	private final Process maven;
 
 	ClusterCommand(Path project, int webPort, int nodePort) throws IOException {
-		this.output = Files.createTempFile(project, "output", ".log");
-		this.maven = new ProcessBuilder("mvn", "spring-boot:run", "-Pcluster", "--quiet",
-				"-Dcluster.web-port=" + webPort, "-Dcluster.node-port=" + nodePort,
+		this(project, "mvn", "spring-boot:run", "-Pcluster", "--quiet", "-Dcluster.web-port=" + webPort,
+				"-Dcluster.node-port=" + nodePort,
 				// leaves out what only the tests and checks of the build need
 				"-pl", ":sample-app", "-am", "-Dmaven.test.skip", "-Dnullaway.skip", "-Dspring-javaformat.skip",
-				"-Denforcer.skip")
-			.directory(project.toFile())
+				"-Denforcer.skip");
+	}
+
+	private ClusterCommand(Path directory, String... command) throws IOException {
+		this.output = Files.createTempFile(directory, "output", ".log");
+		this.maven = new ProcessBuilder(command).directory(directory.toFile())
 			.redirectErrorStream(true)
 			.redirectOutput(this.output.toFile())
 			.start();
+	}
+
+	/**
+	 * Run only the launcher, from the classes of this build.
+	 */
+	static ClusterCommand withoutMaven(Path directory, int webPort, int nodePort) throws IOException {
+		String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+			.filter((entry) -> !entry.endsWith("test-classes"))
+			.collect(Collectors.joining(File.pathSeparator));
+		return new ClusterCommand(directory, Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+				classPath, LocalCluster.class.getName(), "cluster-data", Integer.toString(webPort),
+				Integer.toString(nodePort));
 	}
 
 	/**

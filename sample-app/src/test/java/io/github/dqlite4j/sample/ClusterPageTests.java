@@ -125,7 +125,7 @@ class ClusterPageTests {
 		Files.write(Path.of("target/cluster.png"), Base64.getDecoder().decode(picture));
 		// the rest of the page has moved too, and the heartbeats are nothing to commit
 		this.browser.press("[data-employee=\"1\"]", "Enter");
-		awaitText("#form-title", "Edit Amara");
+		awaitText("#employee-title", "Edit Amara");
 		this.browser.type("#firstName", "Ada");
 		this.browser.press("#firstName", "Enter");
 		awaitText("#notice", "was changed");

@@ -30,9 +30,10 @@ class EmployeeApiTests {
 			})
 			.returnResult()
 			.getResponseBody();
-		assertThat(employees)
-			.contains(new EmployeeResponse(1L, "Amara", "Okafor", "Head of Engineering", LocalDate.of(2018, 3, 1)),
-					new EmployeeResponse(9L, "Inés", "Moreno", "Data Analyst", LocalDate.of(2022, 10, 10)))
+		assertThat(employees).usingRecursiveFieldByFieldElementComparatorIgnoringFields("version")
+			.contains(
+					new EmployeeResponse(1L, "Amara", "Okafor", "Head of Engineering", LocalDate.of(2018, 3, 1), null),
+					new EmployeeResponse(9L, "Inés", "Moreno", "Data Analyst", LocalDate.of(2022, 10, 10), null))
 			.extracting(EmployeeResponse::firstName)
 			// other tests add names that Java does not sort alphabetically
 			.filteredOn((name) -> name.matches("[A-Z][a-z ]+"))
@@ -50,8 +51,8 @@ class EmployeeApiTests {
 			.returnResult();
 		EmployeeResponse created = result.getResponseBody();
 		assertThat(created).isNotNull();
-		assertThat(created)
-			.isEqualTo(new EmployeeResponse(created.id(), name, "Sample", "Tester", LocalDate.of(2026, 11, 21)));
+		assertThat(created).isEqualTo(new EmployeeResponse(created.id(), name, "Sample", "Tester",
+				LocalDate.of(2026, 11, 21), created.version()));
 		URI location = result.getResponseHeaders().getLocation();
 		assertThat(location).isNotNull().hasPath("/api/employees/" + created.id());
 		this.api.get(location.getPath()).expectStatus().isOk().expectBody(EmployeeResponse.class).isEqualTo(created);
@@ -67,14 +68,16 @@ class EmployeeApiTests {
 	void putUpdatesAnEmployee() {
 		long id = this.api.createEmployee(ApiClient.uniqueName("Noah"));
 		String name = ApiClient.uniqueName("Married");
-		EmployeeResponse changed = new EmployeeResponse(id, "Noah", name, "Lead", LocalDate.of(1999, 12, 31));
-		this.api
+		EmployeeResponse changed = this.api
 			.putBody("/api/employees/{id}",
 					Map.of("firstName", "Noah", "lastName", name, "title", "Lead", "startDate", "1999-12-31"), id)
 			.expectStatus()
 			.isOk()
 			.expectBody(EmployeeResponse.class)
-			.isEqualTo(changed);
+			.returnResult()
+			.getResponseBody();
+		assertThat(changed)
+			.isEqualTo(new EmployeeResponse(id, "Noah", name, "Lead", LocalDate.of(1999, 12, 31), changed.version()));
 		this.api.get("/api/employees/{id}", id).expectBody(EmployeeResponse.class).isEqualTo(changed);
 	}
 

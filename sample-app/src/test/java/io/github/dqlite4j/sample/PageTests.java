@@ -33,7 +33,7 @@ class PageTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "app", "branches", "cluster", "cluster-picture", "heartbeat", "instances", "conflicts",
-			"diff", "dom", "employee-form", "http", "live", "merge", "teams", "versions" })
+			"diff", "dom", "editor", "forms", "notice", "page", "http", "live", "merge", "teams", "versions" })
 	void scriptsDoNotInsertHtml(String script) {
 		assertThat(text("/js/" + script + ".js"))
 			.doesNotContainPattern("innerHTML|outerHTML|insertAdjacentHTML|eval\\(");

@@ -5,14 +5,18 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 import javax.sql.DataSource;
 
 import com.jayway.jsonpath.JsonPath;
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +26,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.web.servlet.client.RestTestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Tests that the sample starts on the data directories of all its releases.
@@ -43,12 +48,40 @@ class ReleasedDirectoryTests {
 			if (!first) {
 				assertThat(read(api, "/api/teams?branch=plans", "$[*].name")).contains("Planned", "Upgraders");
 				assertThat(read(api, "/api/versions/commits", "$[*].message")).contains("Hire and retire");
+				assertThat(read(api, "/api/versions/changes", "$")).isEmpty();
 			}
 			if (Fixtures.since(Fixtures.FIFTH_RELEASE).contains(release)) {
 				assertEvents(api, context.getBean(DataSource.class));
 			}
+			if (!first) {
+				assertOldBranchAndCommitWork(api);
+			}
 			assertBranchesHaveTheirOwnIds(api);
 			assertForeignKeys(api, context.getBean(DataSource.class));
+		}
+	}
+
+	@Test
+	void migratesDuringARollingUpgrade(@TempDir Path directory) throws Exception {
+		try (DqliteNode node = DqliteNode.builder(Fixtures.unpack(Fixtures.SEVENTH_RELEASE, "sample", directory))
+			.address(FreePort.address())
+			.diskReserve(0)
+			.start(); EarlierEngineProxy leader = EarlierEngineProxy.withoutForms(node.address())) {
+			String url = "jdbc:dqlite://" + leader.address() + "/app?allowedNodes=";
+			assertThatException()
+				.isThrownBy(() -> Sql.execute(url + "&verbatim=true", "CREATE TABLE t (n COLLATE dqlite_unicode)"))
+				.withMessageContaining("Finish the rolling upgrade first");
+			try (ConfigurableApplicationContext context = SpringApplication.run(SampleApplication.class,
+					"--server.address=127.0.0.1", "--server.port=0", "--spring.datasource.url=" + url)) {
+				ApiClient api = api(context);
+				assertOldBranchAndCommitWork(api);
+				// as an instance of the earlier release does
+				Sql.execute(url, "INSERT INTO team (id, name) VALUES (-1, 'Earlier')");
+				api.putBody("/api/teams/-1",
+						Map.of("name", "Later", "version", api.<String>read("/api/teams/-1", "version")))
+					.expectStatus()
+					.isOk();
+			}
 		}
 	}
 
@@ -92,7 +125,7 @@ class ReleasedDirectoryTests {
 				"Jonas Weber", "Kavya Iyer", "Liam Byrne", "Zoë van Dam");
 		assertThat(read(api, "/api/employees", "$[?(@.id == 13)]"))
 			.containsExactly(Map.of("id", 13, "name", "Zoë van Dam", "firstName", "Zoë", "lastName", "van Dam", "title",
-					"Tester", "startDate", "2024-02-29"));
+					"Tester", "startDate", "2024-02-29", "version", "2000-01-01T00:00:00Z"));
 		assertThat(read(api, "/api/employees", "$[?(@.id > 13)].name"))
 			.isEqualTo(first ? List.of("Mononym") : List.of());
 	}
@@ -116,6 +149,30 @@ class ReleasedDirectoryTests {
 			api.createTeam("Listeners");
 			assertThat(Sql.rows(connection, events)).containsExactly(8 + event);
 		}
+	}
+
+	/**
+	 * The branch and the commit are older than the columns for {@code @Version}.
+	 */
+	private static void assertOldBranchAndCommitWork(ApiClient api) {
+		String hash = (String) read(api, "/api/versions/commits", "$[?(@.message == 'Hire and retire')].hash").get(0);
+		assertThat(read(api, "/api/versions/changes?from=" + hash + "~1&to=" + hash, "$[*].to.name"))
+			.contains("Upgraders");
+		api.post("/api/versions/reset", Map.of("commit", hash)).expectStatus().isEqualTo(409);
+
+		api.post("/api/employees?branch=plans", ApiClient.employee("Once"), UUID.randomUUID())
+			.expectStatus()
+			.isCreated();
+		api.putBody("/api/employees/1?branch=plans", ApiClient.employee("Renamed")).expectStatus().isOk();
+		assertThat(read(api, "/api/versions/changes?branch=plans", "$[*].table")).containsExactly("employee",
+				"employee");
+		api.post("/api/versions/commits?branch=plans", Map.of("message", "Plans")).expectStatus().isCreated();
+		api.post("/api/versions/branches", Map.of("name", "trial")).expectStatus().isCreated();
+		api.post("/api/versions/merge?branch=trial", Map.of("from", "plans")).expectStatus().isOk();
+		assertThat(read(api, "/api/teams?branch=trial", "$[*].name")).contains("Planned");
+		api.post("/api/versions/revert?branch=trial", Map.of("commit", hash)).expectStatus().isOk();
+		assertThat(read(api, "/api/employees?branch=trial", "$[*].firstName")).contains("Bruno", "Once", "Renamed")
+			.doesNotContain("Zoë");
 	}
 
 	private static void assertBranchesHaveTheirOwnIds(ApiClient api) {

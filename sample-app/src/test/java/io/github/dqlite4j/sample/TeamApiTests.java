@@ -32,7 +32,8 @@ class TeamApiTests {
 			})
 			.returnResult()
 			.getResponseBody();
-		assertThat(teams).contains(new TeamResponse(1L, "Platform"), new TeamResponse(4L, "On call"))
+		assertThat(teams).usingRecursiveFieldByFieldElementComparatorIgnoringFields("version")
+			.contains(new TeamResponse(1L, "Platform", null), new TeamResponse(4L, "On call", null))
 			.extracting(TeamResponse::name)
 			// other tests add names that Java does not sort alphabetically
 			.filteredOn((name) -> name.matches("[A-Z][a-z ]+"))
@@ -72,12 +73,14 @@ class TeamApiTests {
 	@Test
 	void putRenamesATeam() {
 		long id = this.api.createTeam(ApiClient.uniqueName("Old"));
-		TeamResponse renamed = new TeamResponse(id, ApiClient.uniqueName("New"));
-		this.api.putBody("/api/teams/{id}", Map.of("name", renamed.name()), id)
+		String name = ApiClient.uniqueName("New");
+		TeamResponse renamed = this.api.putBody("/api/teams/{id}", Map.of("name", name), id)
 			.expectStatus()
 			.isOk()
 			.expectBody(TeamResponse.class)
-			.isEqualTo(renamed);
+			.returnResult()
+			.getResponseBody();
+		assertThat(renamed).isEqualTo(new TeamResponse(id, name, renamed.version()));
 		this.api.get("/api/teams/{id}", id).expectBody(TeamResponse.class).isEqualTo(renamed);
 	}
 

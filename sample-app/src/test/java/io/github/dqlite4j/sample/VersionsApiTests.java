@@ -103,7 +103,7 @@ class VersionsApiTests {
 			.isEqualTo(List.of("Tim"));
 		assertThat(this.<List<Object>>read("/api/versions/commits?branch={branch}", "$[*].message"))
 			.startsWith("Call him Tim", "Timothy is here")
-			.endsWith("Migrations up to V3 split names");
+			.endsWith("Migrations up to V4 protect saves");
 		assertThat(this.<List<Object>>read("/api/versions/commits", "$[*].message")).startsWith("Timothy is here");
 	}
 

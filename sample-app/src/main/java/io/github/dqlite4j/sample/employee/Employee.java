@@ -2,21 +2,14 @@ package io.github.dqlite4j.sample.employee;
 
 import java.time.LocalDate;
 
+import io.github.dqlite4j.sample.entity.VersionedEntity;
 import jakarta.persistence.Entity;
-import jakarta.persistence.GeneratedValue;
-import jakarta.persistence.GenerationType;
-import jakarta.persistence.Id;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An employee.
  */
 @Entity
-public class Employee {
-
-	@Id
-	@GeneratedValue(strategy = GenerationType.IDENTITY)
-	private @Nullable Long id;
+public class Employee extends VersionedEntity {
 
 	private String firstName = "";
 
@@ -55,10 +48,6 @@ public class Employee {
 		this.lastName = lastName;
 		this.title = title;
 		this.startDate = startDate;
-	}
-
-	public @Nullable Long getId() {
-		return this.id;
 	}
 
 	public String getFirstName() {

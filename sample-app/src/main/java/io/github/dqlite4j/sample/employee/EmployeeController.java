@@ -1,8 +1,12 @@
 package io.github.dqlite4j.sample.employee;
 
 import java.net.URI;
+import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 
+import io.github.dqlite4j.sample.idempotency.SavedRequests;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -11,7 +15,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
@@ -25,8 +31,11 @@ class EmployeeController {
 
 	private final EmployeeService service;
 
-	EmployeeController(EmployeeService service) {
+	private final SavedRequests requests;
+
+	EmployeeController(EmployeeService service, SavedRequests requests) {
 		this.service = service;
+		this.requests = requests;
 	}
 
 	@GetMapping
@@ -35,8 +44,10 @@ class EmployeeController {
 	}
 
 	@PostMapping
-	ResponseEntity<EmployeeResponse> create(@RequestBody EmployeeRequest request) {
-		EmployeeResponse employee = EmployeeResponse.of(this.service.create(request));
+	ResponseEntity<EmployeeResponse> create(@RequestBody EmployeeRequest request,
+			@RequestHeader(name = SavedRequests.KEY, required = false) @Nullable UUID key) {
+		EmployeeResponse employee = this.requests.once(key, List.of("create employee", request), EmployeeResponse.class,
+				() -> EmployeeResponse.of(this.service.create(request)));
 		URI location = ServletUriComponentsBuilder.fromCurrentRequest().path("/{id}").build(employee.id());
 		return ResponseEntity.created(location).body(employee);
 	}
@@ -53,8 +64,8 @@ class EmployeeController {
 
 	@DeleteMapping("/{id}")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
-	void delete(@PathVariable long id) {
-		this.service.delete(id);
+	void delete(@PathVariable long id, @RequestParam(required = false) @Nullable Instant version) {
+		this.service.delete(id, version);
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.sample.employee;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Objects;
 
@@ -22,12 +23,15 @@ import org.jspecify.annotations.Nullable;
  * @param title the job title
  * @param startDate the first day at work, such as 2026-11-21; numbers are rejected,
  * because they would mean days since 1970
+ * @param version the version that the client has read; without it, an update overwrites
+ * any values
  */
 public record EmployeeRequest(@SingleLine(groups = WholeName.class) @Nullable String name,
 		@SingleLine(groups = NameInParts.class) @Nullable String firstName,
 		@SingleLine(groups = NameInParts.class) @Nullable String lastName, @SingleLine String title,
 		@NotNull(message = "must not be empty") @YearRange(min = 1900,
-				max = 2999) @JsonFormat(lenient = OptBoolean.FALSE) LocalDate startDate) {
+				max = 2999) @JsonFormat(lenient = OptBoolean.FALSE) LocalDate startDate,
+		@Nullable Instant version) {
 
 	/**
 	 * Return the group of constraints to validate.

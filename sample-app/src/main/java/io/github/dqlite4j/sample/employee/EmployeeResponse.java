@@ -1,5 +1,6 @@
 package io.github.dqlite4j.sample.employee;
 
+import java.time.Instant;
 import java.time.LocalDate;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -13,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param lastName the last name
  * @param title the job title
  * @param startDate the first day at work
+ * @param version changes with the employee; a client sends it back with an update
  */
-public record EmployeeResponse(@Nullable Long id, String firstName, String lastName, String title,
-		LocalDate startDate) {
+public record EmployeeResponse(@Nullable Long id, String firstName, String lastName, String title, LocalDate startDate,
+		@Nullable Instant version) {
 
 	/**
 	 * Create the response for an employee.
@@ -24,7 +26,7 @@ public record EmployeeResponse(@Nullable Long id, String firstName, String lastN
 	 */
 	public static EmployeeResponse of(Employee employee) {
 		return new EmployeeResponse(employee.getId(), employee.getFirstName(), employee.getLastName(),
-				employee.getTitle(), employee.getStartDate());
+				employee.getTitle(), employee.getStartDate(), employee.getVersion());
 	}
 
 	/**

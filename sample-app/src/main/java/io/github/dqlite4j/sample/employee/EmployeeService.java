@@ -1,5 +1,6 @@
 package io.github.dqlite4j.sample.employee;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -10,6 +11,7 @@ import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.Validator;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -77,12 +79,14 @@ public class EmployeeService {
 	 * @return the updated employee
 	 * @throws ConstraintViolationException if the request is not valid
 	 * @throws EmployeeNotFoundException if there is no employee with this ID
+	 * @throws OptimisticLockingFailureException if it has another version
 	 */
 	@Transactional
 	public Employee update(long id, EmployeeRequest request) {
 		Optional<Employee> found = this.employees.findById(id);
 		validate(request, found.map(EmployeeName::of).orElse(null));
 		Employee employee = found.orElseThrow(() -> new EmployeeNotFoundException(id));
+		employee.requireVersion(request.version());
 		EmployeeName name = request.nameFor(EmployeeName.of(employee));
 		employee.change(name.first(), name.last(), request.title(), request.startDate());
 		this.changes.announce();
@@ -101,11 +105,15 @@ public class EmployeeService {
 	 * Delete an employee. The foreign key's {@code on delete cascade} also removes the
 	 * employee from all teams.
 	 * @param id the ID
+	 * @param version the version that the client has read, or {@code null} for any
 	 * @throws EmployeeNotFoundException if there is no employee with this ID
+	 * @throws OptimisticLockingFailureException if it has another version
 	 */
 	@Transactional
-	public void delete(long id) {
-		this.employees.delete(find(id));
+	public void delete(long id, @Nullable Instant version) {
+		Employee employee = find(id);
+		employee.requireVersion(version);
+		this.employees.delete(employee);
 		this.changes.announce();
 	}
 

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.sample.problem;
 
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -30,20 +31,18 @@ class InvalidBodyAdvice {
 
 	@ExceptionHandler
 	ProblemDetail handle(MethodArgumentNotValidException ex) {
-		return problem("The body has invalid fields",
-				ex.getFieldErrors()
-					.stream()
-					.map((error) -> new InvalidField(error.getField(), String.valueOf(error.getDefaultMessage())))
-					.toList());
+		return invalid(ex.getFieldErrors()
+			.stream()
+			.map((error) -> new InvalidField(error.getField(), String.valueOf(error.getDefaultMessage())))
+			.toList());
 	}
 
 	@ExceptionHandler
 	ProblemDetail handle(ConstraintViolationException ex) {
-		return problem("The body has invalid fields",
-				ex.getConstraintViolations()
-					.stream()
-					.map((error) -> new InvalidField(error.getPropertyPath().toString(), error.getMessage()))
-					.toList());
+		return invalid(ex.getConstraintViolations()
+			.stream()
+			.map((error) -> new InvalidField(error.getPropertyPath().toString(), error.getMessage()))
+			.toList());
 	}
 
 	@ExceptionHandler
@@ -57,9 +56,16 @@ class InvalidBodyAdvice {
 				.map(JacksonException.Reference::getPropertyName)
 				.collect(Collectors.joining("."));
 			return field.isEmpty() ? problem("The body must be a JSON object", List.of())
-					: problem("The body has invalid fields", List.of(new InvalidField(field, expectation(cause))));
+					: invalid(List.of(new InvalidField(field, expectation(cause))));
 		}
 		return problem("The body is missing or cannot be read", List.of());
+	}
+
+	private static ProblemDetail invalid(List<InvalidField> errors) {
+		return problem(errors.stream()
+			.map(InvalidField::inWords)
+			.sorted()
+			.collect(Collectors.joining("; ", "Nothing was saved: ", "")), errors);
 	}
 
 	private static ProblemDetail problem(String detail, List<InvalidField> errors) {
@@ -77,6 +83,9 @@ class InvalidBodyAdvice {
 		Class<?> type = (ex instanceof MismatchedInputException mismatch) ? mismatch.getTargetType() : null;
 		if (type == LocalDate.class) {
 			return "must be a date such as \"2026-11-21\"";
+		}
+		if (type == Instant.class) {
+			return "must be the one of the last response, such as \"2026-11-21T09:30:00.123456Z\"";
 		}
 		return (type == String.class) ? "must be a text" : "has the wrong type";
 	}

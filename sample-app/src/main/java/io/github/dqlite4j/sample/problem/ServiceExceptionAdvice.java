@@ -1,6 +1,9 @@
 package io.github.dqlite4j.sample.problem;
 
+import java.util.List;
+
 import io.github.dqlite4j.sample.employee.EmployeeNotFoundException;
+import io.github.dqlite4j.sample.idempotency.KeyReusedException;
 import io.github.dqlite4j.sample.team.DuplicateTeamNameException;
 import io.github.dqlite4j.sample.team.TeamNotFoundException;
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -30,13 +33,19 @@ class ServiceExceptionAdvice {
 	ProblemDetail handle(DuplicateTeamNameException ex) {
 		ProblemDetail problem = ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, ex.getMessage());
 		problem.setTitle("Duplicate team name");
+		problem.setProperty("errors", List.of(new InvalidField("name", "is already the name of another team")));
 		return problem;
+	}
+
+	@ExceptionHandler
+	ProblemDetail handle(KeyReusedException ex) {
+		return ProblemDetail.forStatusAndDetail(HttpStatus.UNPROCESSABLE_CONTENT, ex.getMessage());
 	}
 
 	@ExceptionHandler({ DataIntegrityViolationException.class, OptimisticLockingFailureException.class })
 	ProblemDetail handleConflict() {
 		return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT,
-				"The data was changed or deleted by another request: reload it and try again");
+				"Nothing was changed: someone else has changed or deleted this data meanwhile. Look at it, and try again");
 	}
 
 	@ExceptionHandler({ TransientDataAccessException.class, CannotCreateTransactionException.class })

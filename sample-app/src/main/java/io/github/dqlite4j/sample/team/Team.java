@@ -5,30 +5,28 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 import io.github.dqlite4j.sample.employee.Employee;
+import io.github.dqlite4j.sample.entity.VersionedEntity;
 import jakarta.persistence.Entity;
-import jakarta.persistence.GeneratedValue;
-import jakarta.persistence.GenerationType;
-import jakarta.persistence.Id;
 import jakarta.persistence.JoinColumn;
 import jakarta.persistence.JoinTable;
 import jakarta.persistence.ManyToMany;
 import jakarta.persistence.OrderBy;
 import org.hibernate.annotations.OnDelete;
 import org.hibernate.annotations.OnDeleteAction;
-import org.jspecify.annotations.Nullable;
+import org.hibernate.annotations.OptimisticLock;
 
 /**
  * A team and its members.
  */
 @Entity
-public class Team {
-
-	@Id
-	@GeneratedValue(strategy = GenerationType.IDENTITY)
-	private @Nullable Long id;
+public class Team extends VersionedEntity {
 
 	private String name = "";
 
+	/**
+	 * Members come and go one at a time, so that makes no form stale.
+	 */
+	@OptimisticLock(excluded = true)
 	@ManyToMany
 	@JoinTable(name = "team_member", joinColumns = @JoinColumn(name = "team_id"),
 			inverseJoinColumns = @JoinColumn(name = "employee_id"))
@@ -48,10 +46,6 @@ public class Team {
 	 */
 	public Team(String name) {
 		this.name = name;
-	}
-
-	public @Nullable Long getId() {
-		return this.id;
 	}
 
 	public String getName() {

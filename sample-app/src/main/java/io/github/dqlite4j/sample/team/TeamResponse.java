@@ -1,5 +1,7 @@
 package io.github.dqlite4j.sample.team;
 
+import java.time.Instant;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the ID
  * @param name the name
+ * @param version changes with the name; a client sends it back with a rename
  */
-public record TeamResponse(@Nullable Long id, String name) {
+public record TeamResponse(@Nullable Long id, String name, @Nullable Instant version) {
 
 	/**
 	 * Create the response for a team.
@@ -16,7 +19,7 @@ public record TeamResponse(@Nullable Long id, String name) {
 	 * @return the response
 	 */
 	public static TeamResponse of(Team team) {
-		return new TeamResponse(team.getId(), team.getName());
+		return new TeamResponse(team.getId(), team.getName(), team.getVersion());
 	}
 
 }

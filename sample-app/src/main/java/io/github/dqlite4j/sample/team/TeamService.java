@@ -1,14 +1,18 @@
 package io.github.dqlite4j.sample.team;
 
+import java.time.Instant;
 import java.util.List;
 
 import io.github.dqlite4j.sample.employee.Employee;
 import io.github.dqlite4j.sample.employee.EmployeeNotFoundException;
-import io.github.dqlite4j.sample.employee.EmployeeRepository;
+import io.github.dqlite4j.sample.employee.EmployeeRequest;
+import io.github.dqlite4j.sample.employee.EmployeeService;
 import io.github.dqlite4j.sample.live.Changes;
 import org.hibernate.exception.ConstraintViolationException;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -23,17 +27,17 @@ public class TeamService {
 
 	private final TeamRepository teams;
 
-	private final EmployeeRepository employees;
+	private final EmployeeService employees;
 
 	private final Changes changes;
 
 	/**
 	 * Create the service.
 	 * @param teams the repository of teams
-	 * @param employees the repository of employees
+	 * @param employees manages the employees
 	 * @param changes tells the open pages
 	 */
-	public TeamService(TeamRepository teams, EmployeeRepository employees, Changes changes) {
+	public TeamService(TeamRepository teams, EmployeeService employees, Changes changes) {
 		this.teams = teams;
 		this.employees = employees;
 		this.changes = changes;
@@ -80,13 +84,16 @@ public class TeamService {
 	 * Rename a team.
 	 * @param id the ID
 	 * @param name the new name
+	 * @param version the version that the client has read, or {@code null} for any
 	 * @return the renamed team
 	 * @throws TeamNotFoundException if there is no team with this ID
 	 * @throws DuplicateTeamNameException if another team has the same name
+	 * @throws OptimisticLockingFailureException if it has another version
 	 */
 	@Transactional
-	public Team rename(long id, String name) {
+	public Team rename(long id, String name, @Nullable Instant version) {
 		Team team = find(id);
+		team.requireVersion(version);
 		team.setName(name);
 		return save(team);
 	}
@@ -95,12 +102,31 @@ public class TeamService {
 	 * Delete a team. The foreign key's {@code on delete cascade} also deletes its
 	 * memberships.
 	 * @param id the ID
+	 * @param version the version that the client has read, or {@code null} for any
 	 * @throws TeamNotFoundException if there is no team with this ID
+	 * @throws OptimisticLockingFailureException if it has another version
 	 */
 	@Transactional
-	public void delete(long id) {
-		this.teams.delete(find(id));
+	public void delete(long id, @Nullable Instant version) {
+		Team team = find(id);
+		team.requireVersion(version);
+		this.teams.delete(team);
 		this.changes.announce();
+	}
+
+	/**
+	 * Create an employee as a member of a team. Both are saved, or neither.
+	 * @param id the ID of the team
+	 * @param request the attributes of the employee
+	 * @return the employee with its generated ID
+	 * @throws TeamNotFoundException if there is no such team
+	 */
+	@Transactional
+	public Employee createMember(long id, EmployeeRequest request) {
+		Team team = find(id);
+		Employee employee = this.employees.create(request);
+		team.add(employee);
+		return employee;
 	}
 
 	/**
@@ -112,7 +138,7 @@ public class TeamService {
 	 */
 	@Transactional
 	public void addMember(long id, long employeeId) {
-		find(id).add(findEmployee(employeeId));
+		find(id).add(this.employees.find(employeeId));
 		this.changes.announce();
 	}
 
@@ -125,12 +151,8 @@ public class TeamService {
 	 */
 	@Transactional
 	public void removeMember(long id, long employeeId) {
-		find(id).remove(findEmployee(employeeId));
+		find(id).remove(this.employees.find(employeeId));
 		this.changes.announce();
-	}
-
-	private Employee findEmployee(long id) {
-		return this.employees.findById(id).orElseThrow(() -> new EmployeeNotFoundException(id));
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.sample.team;
 
+import java.time.Instant;
 import java.util.List;
 
 import io.github.dqlite4j.sample.employee.EmployeeResponse;
@@ -10,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the ID
  * @param name the name
+ * @param version as in {@link TeamResponse}
  * @param members the members, sorted by name
  */
-public record TeamSummary(@Nullable Long id, String name, List<EmployeeResponse> members) {
+public record TeamSummary(@Nullable Long id, String name, @Nullable Instant version, List<EmployeeResponse> members) {
 
 	/**
 	 * Create the response for a team.
@@ -20,7 +22,7 @@ public record TeamSummary(@Nullable Long id, String name, List<EmployeeResponse>
 	 * @return the response
 	 */
 	public static TeamSummary of(Team team) {
-		return new TeamSummary(team.getId(), team.getName(),
+		return new TeamSummary(team.getId(), team.getName(), team.getVersion(),
 				team.getMembers().stream().map(EmployeeResponse::of).toList());
 	}
 

@@ -13,12 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param from the branch to merge
  * @param decisions the side to keep for each cell in conflict, by the ID of the conflict;
  * missing in the first request, whose response lists the conflicts
+ * @param fingerprint the one in the {@link StatusResponse} of the branch of the request
  */
-record MergeRequest(@SingleLine String from, @Nullable Map<String, Map<String, Side>> decisions) {
+record MergeRequest(@SingleLine String from, @Nullable Map<String, Map<String, Side>> decisions,
+		@Nullable String fingerprint) {
 
 	MergeOptions options() {
-		return (this.decisions != null) ? MergeOptions.DEFAULT.withResolver(new Decisions("Merge", this.decisions))
-				: MergeOptions.DEFAULT;
+		return MergeOptions.DEFAULT.withResolver(new Decisions("Merge", this.decisions));
 	}
 
 }

@@ -20,8 +20,8 @@ record PreviewResponse(MergeResult.Kind kind, List<RowChange> changes, List<RowC
 		List<ConstraintViolation> violations, List<String> conflictingDefinitions) {
 
 	static PreviewResponse of(MergePreview preview) {
-		return new PreviewResponse(preview.kind(), preview.changes(),
-				preview.conflicts().stream().map(RowConflict::of).toList(), preview.violations(),
+		return new PreviewResponse(preview.kind(), VersionColumn.hide(preview.changes()),
+				RowConflict.needingDecisions(preview.conflicts()), preview.violations(),
 				preview.conflictingDefinitions());
 	}
 

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 
 import io.github.dqlite4j.versions.Conflict;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param ours the row on the target branch, or {@code null}
  * @param theirs the row on the merged branch, or {@code null}
  * @param cells the columns changed on both branches; only {@link #ROW} if one of the
- * states does not exist
+ * states does not exist; none if the conflict is only about the {@link VersionColumn}
  */
 record RowConflict(String id, String table, @Nullable Map<String, @Nullable Object> base,
 		@Nullable Map<String, @Nullable Object> ours, @Nullable Map<String, @Nullable Object> theirs,
@@ -30,10 +31,24 @@ record RowConflict(String id, String table, @Nullable Map<String, @Nullable Obje
 	 */
 	static final String ROW = "*";
 
-	static RowConflict of(Conflict conflict) {
+	static List<RowConflict> needingDecisions(List<Conflict> conflicts) {
+		return conflicts.stream().map(RowConflict::of).filter((row) -> !row.cells.isEmpty()).toList();
+	}
+
+	static RowConflict of(Conflict found) {
+		Conflict conflict = VersionColumn.hide(found);
 		String id = UUID.nameUUIDFromBytes(conflict.toString().getBytes(StandardCharsets.UTF_8)).toString();
 		return new RowConflict(id, conflict.table(), conflict.base(), conflict.ours(), conflict.theirs(),
-				(conflict.ours() == null || conflict.theirs() == null) ? List.of(ROW) : conflict.columns());
+				cells(conflict));
+	}
+
+	private static List<String> cells(Conflict conflict) {
+		if (conflict.ours() != null && conflict.theirs() != null) {
+			return conflict.columns();
+		}
+		boolean keptAsItWas = Objects.equals(conflict.base(),
+				(conflict.ours() != null) ? conflict.ours() : conflict.theirs());
+		return keptAsItWas ? List.of() : List.of(ROW);
 	}
 
 	/**
@@ -42,6 +57,10 @@ record RowConflict(String id, String table, @Nullable Map<String, @Nullable Obje
 	 */
 	@Nullable Map<String, @Nullable Object> resolve(Map<String, Side> decisions) {
 		if (this.ours == null || this.theirs == null) {
+			if (this.cells.isEmpty()) {
+				// one side has deleted what the other has not changed
+				return null;
+			}
 			return (decisions.get(ROW) == Side.THEIRS) ? this.theirs : this.ours;
 		}
 		Map<String, @Nullable Object> row = new LinkedHashMap<>(this.ours);

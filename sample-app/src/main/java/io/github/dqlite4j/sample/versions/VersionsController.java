@@ -7,24 +7,18 @@ import io.github.dqlite4j.sample.live.Changes;
 import io.github.dqlite4j.sample.validation.SingleLine;
 import io.github.dqlite4j.sample.versions.RowConflict.Side;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.VersionsTemplate;
-import io.github.dqlite4j.versions.Branch;
 import io.github.dqlite4j.versions.Commit;
-import io.github.dqlite4j.versions.MergeConflictException;
 import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.RowChange;
+import io.github.dqlite4j.versions.TableDiff;
 import io.github.dqlite4j.versions.Versions;
 import jakarta.validation.Valid;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
-import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
-import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ProblemDetail;
 import org.springframework.web.ErrorResponseException;
-import org.springframework.web.bind.annotation.DeleteMapping;
-import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -35,7 +29,8 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
 
 /**
- * REST API for the versions of the data, on the branch selected by the request.
+ * REST API for the versions of the data, on the branch selected by the request. Each
+ * write can name the fingerprint of the {@link StatusResponse} that the user has seen.
  */
 @RestController
 @RequestMapping("/api/versions")
@@ -51,65 +46,39 @@ class VersionsController {
 		this.changes = changes;
 	}
 
-	@GetMapping("/branches")
-	List<String> branches() {
-		return this.versions.execute(Versions::branches).stream().map(Branch::name).toList();
-	}
-
-	/**
-	 * Create a branch that starts at the last commit.
-	 */
-	@PostMapping("/branches")
-	@ResponseStatus(HttpStatus.CREATED)
-	void createBranch(@Valid @RequestBody BranchRequest request) {
-		this.versions.execute((current) -> {
-			current.createBranch(request.name(), "HEAD");
-			return true;
-		});
-		this.changes.announceSaved();
-	}
-
-	/**
-	 * Delete a branch with its changes that are not merged. The name is a parameter,
-	 * because it can contain a slash.
-	 */
-	@DeleteMapping("/branches")
-	@ResponseStatus(HttpStatus.NO_CONTENT)
-	void deleteBranch(@RequestParam String name) {
-		requireBranch(name);
-		this.versions.execute((current) -> {
-			current.deleteBranch(name);
-			return true;
-		});
-		this.changes.announceSaved();
-	}
-
-	private void requireBranch(String name) {
-		if (!branches().contains(name)) {
-			throw new ResponseStatusException(HttpStatus.NOT_FOUND, "There is no branch '" + name + "'");
-		}
+	@GetMapping("/status")
+	StatusResponse status() {
+		// first, so that it never stands for a change that the response lacks
+		String fingerprint = this.versions.execute(Versions::fingerprint);
+		History history = history();
+		return new StatusResponse(fingerprint, uncommitted(), history.commits(), history.revertible(),
+				history.resettable());
 	}
 
 	@GetMapping("/changes")
 	List<RowChange> changes(@RequestParam(defaultValue = "HEAD") String from,
 			@RequestParam(defaultValue = "WORKING") String to) {
-		return this.versions.execute((current) -> current.diff(from, to));
+		return this.versions.execute((current) -> VersionColumn.hide(current.diff(from, to)));
 	}
 
-	/**
-	 * Return the commits since the last migration, newest first. The application does not
-	 * support the tables of older commits.
-	 */
+	private List<RowChange> uncommitted() {
+		return changes("HEAD", "WORKING");
+	}
+
 	@GetMapping("/commits")
 	List<Commit> commits() {
-		List<Commit> log = this.versions.execute(Versions::log);
-		List<String> authors = log.stream().map((commit) -> commit.author().name()).toList();
-		return log.subList(0, authors.indexOf("Flyway") + 1);
+		return history().commits();
+	}
+
+	private History history() {
+		return History.of(this.versions.execute(Versions::log));
 	}
 
 	@PostMapping("/commits")
 	@ResponseStatus(HttpStatus.CREATED)
 	Commit commit(@Valid @RequestBody CommitRequest request) {
+		requireFingerprint(request.fingerprint());
+		discardBareVersions();
 		Commit commit = this.versions.commit(request.message())
 			.orElseThrow(() -> new ResponseStatusException(HttpStatus.CONFLICT, "There are no changes to commit"));
 		this.changes.announceSaved();
@@ -122,9 +91,15 @@ class VersionsController {
 	@PostMapping("/reset")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	void reset(@Valid @RequestBody ResetRequest request) {
-		Commit commit = find(request.commit(), commits());
+		history().requireResettable(request.commit());
+		String fingerprint = request.fingerprint();
 		this.versions.execute((current) -> {
-			current.reset(commit.hash());
+			if (fingerprint != null) {
+				current.reset(request.commit(), fingerprint);
+			}
+			else {
+				current.reset(request.commit());
+			}
 			return true;
 		});
 		this.changes.announceSaved();
@@ -135,36 +110,19 @@ class VersionsController {
 	 */
 	@PostMapping("/revert")
 	Commit revert(@Valid @RequestBody RevertRequest request) {
-		List<Commit> log = commits();
-		Commit commit = find(request.commit(), log.subList(0, log.size() - 1));
+		history().requireRevertible(request.commit());
+		requireFingerprint(request.fingerprint());
+		discardBareVersions();
 		try {
-			Commit reverting = this.versions
-				.execute((current) -> current.revert(this.versions.author(), commit.hash(), request.resolver()));
+			Commit reverting = this.versions.execute((current) -> current.revert(this.versions.author(),
+					request.commit(), new Decisions("Revert", request.decisions())));
 			this.changes.announceSaved();
 			return reverting;
 		}
 		catch (DataIntegrityViolationException ex) {
 			// without the cause, for which the handler of merges would answer
-			throw new ErrorResponseException(HttpStatus.CONFLICT, explainRevert(ex), null);
+			throw new ErrorResponseException(HttpStatus.CONFLICT, VersionsAdvice.explainRevert(ex), null);
 		}
-	}
-
-	private static ProblemDetail explainRevert(DataIntegrityViolationException ex) {
-		if (ex.getCause() instanceof MergeConflictException conflict && !conflict.conflicts().isEmpty()) {
-			return choice(conflict,
-					"Nothing was changed: the data of this commit has changed again since. Choose which values to keep");
-		}
-		return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT,
-				"Nothing was changed: a later change depends on this commit, or has taken a name that it would"
-						+ " bring back. Revert that change first");
-	}
-
-	private static Commit find(String hash, List<Commit> commits) {
-		return commits.stream()
-			.filter((candidate) -> candidate.hash().equals(hash))
-			.findFirst()
-			.orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND,
-					"There is no commit '" + hash + "' that can be undone"));
 	}
 
 	/**
@@ -172,44 +130,51 @@ class VersionsController {
 	 */
 	@GetMapping("/merge")
 	PreviewResponse preview(@RequestParam String from) {
-		requireBranch(from);
+		BranchController.requireBranch(this.versions, from);
 		return PreviewResponse.of(this.versions.execute((current) -> current.previewMerge(from)));
 	}
 
 	@PostMapping("/merge")
 	MergeResult merge(@Valid @RequestBody MergeRequest request) {
+		requireFingerprint(request.fingerprint());
+		discardBareVersions();
 		MergeResult result = this.versions.merge(request.from(), request.options());
 		this.changes.announceSaved();
 		return result;
 	}
 
 	/**
-	 * Return the message of the database, which includes the remedy.
+	 * Refuse to commit rows that the user has not seen, as a merge and a revert do too.
+	 * These destroy nothing, so unlike a reset they need no check under the lock.
 	 */
-	@ExceptionHandler({ InvalidDataAccessApiUsageException.class, DataIntegrityViolationException.class })
-	ProblemDetail handle(DataAccessException ex) {
-		if (ex.getCause() instanceof MergeConflictException conflict) {
-			return choice(conflict,
-					"Nothing was changed: both branches have changed the same data. Choose which changes to keep");
+	private void requireFingerprint(@Nullable String seen) {
+		if (seen != null && !seen.equals(this.versions.execute(Versions::fingerprint))) {
+			throw new ResponseStatusException(HttpStatus.CONFLICT, "Nothing was changed: this branch has other commits "
+					+ "or uncommitted changes than when you looked at it. Review them, and try again");
 		}
-		return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, ex.getMostSpecificCause().getMessage());
 	}
 
-	private static ProblemDetail choice(MergeConflictException conflict, String detail) {
-		ProblemDetail problem = ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, detail);
-		problem.setProperty("conflicts", conflict.conflicts().stream().map(RowConflict::of).toList());
-		return problem;
+	/**
+	 * A row that was changed and changed back differs only in its version. If there are
+	 * no other changes, spare the log a commit that would show nothing.
+	 */
+	private void discardBareVersions() {
+		this.versions.execute((current) -> {
+			String fingerprint = current.fingerprint();
+			List<RowChange> rows = current.diff("HEAD", "WORKING");
+			if (!rows.isEmpty() && VersionColumn.hide(rows).isEmpty()
+					&& current.diffSummary("HEAD", "WORKING").stream().noneMatch(TableDiff::schemaChange)) {
+				current.reset("HEAD", fingerprint);
+			}
+			return true;
+		});
 	}
 
-	record BranchRequest(@SingleLine String name) {
+	record CommitRequest(@SingleLine String message, @Nullable String fingerprint) {
 
 	}
 
-	record CommitRequest(@SingleLine String message) {
-
-	}
-
-	record ResetRequest(@SingleLine String commit) {
+	record ResetRequest(@SingleLine String commit, @Nullable String fingerprint) {
 
 	}
 
@@ -217,11 +182,8 @@ class VersionsController {
 	 * The decisions are as in a {@link MergeRequest}. Our side is the present value, and
 	 * theirs the one before the commit.
 	 */
-	record RevertRequest(@SingleLine String commit, @Nullable Map<String, Map<String, Side>> decisions) {
-
-		@Nullable Decisions resolver() {
-			return (this.decisions != null) ? new Decisions("Revert", this.decisions) : null;
-		}
+	record RevertRequest(@SingleLine String commit, @Nullable Map<String, Map<String, Side>> decisions,
+			@Nullable String fingerprint) {
 
 	}
 

@@ -3,6 +3,7 @@ package io.github.dqlite4j.sample.problem;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.sample.employee.EmployeeService;
+import io.github.dqlite4j.sample.idempotency.SavedRequests;
 import io.github.dqlite4j.sample.team.TeamService;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
+import org.springframework.context.annotation.Import;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.DataIntegrityViolationException;
@@ -17,6 +19,7 @@ import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
@@ -28,6 +31,8 @@ import static org.mockito.BDDMockito.given;
 
 @WebMvcTest(properties = "spring.datasource.dqlite.versions.enabled=false")
 @Tag("slow")
+@Import(SavedRequests.class)
+@MockitoBean(types = JdbcClient.class)
 class ServiceExceptionAdviceTests {
 
 	@Autowired

@@ -2,12 +2,18 @@ package io.github.dqlite4j.sample.team;
 
 import java.util.UUID;
 
+import io.github.dqlite4j.sample.employee.EmployeeService;
 import io.github.dqlite4j.sample.live.Changes;
+import org.flywaydb.core.api.callback.Callback;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
+import org.springframework.context.annotation.ComponentScan.Filter;
+import org.springframework.context.annotation.FilterType;
+import org.springframework.boot.validation.autoconfigure.ValidationAutoConfiguration;
 import org.springframework.context.annotation.Import;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -17,8 +23,10 @@ import org.springframework.transaction.annotation.Transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-@DataJpaTest
-@Import({ TeamService.class, Changes.class })
+// other tests use the database that this one may be the first to migrate
+@DataJpaTest(includeFilters = @Filter(type = FilterType.ASSIGNABLE_TYPE, classes = Callback.class))
+@ImportAutoConfiguration(ValidationAutoConfiguration.class)
+@Import({ TeamService.class, EmployeeService.class, Changes.class })
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
 @Tag("slow")
 class TeamServiceTests {
