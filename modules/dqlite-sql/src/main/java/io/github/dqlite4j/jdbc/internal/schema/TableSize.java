@@ -33,6 +33,10 @@ public record TableSize(long rows, Map<String, Long> rowsPerValue) {
 		return (rows > 0) ? new TableSize(rows, rowsPerValue) : null;
 	}
 
+	public boolean hasFigure(Table.Column column) {
+		return this.rowsPerValue.containsKey(column.name().toLowerCase(Locale.ROOT));
+	}
+
 	/**
 	 * Return how many rows share a value of a column; all if that is not known.
 	 */

@@ -100,7 +100,9 @@ final class ExistsAsIn {
 				inner.read(join.value().source()) * outer.rowsPerValue(join.key()));
 		double runs = outer.read(source) * outerTests.stream().mapToDouble(outer::share).min().orElse(1);
 		if (!join.outer().query().limit().isEmpty() && !join.outer().isGrouped()) {
-			runs = Math.min(runs, join.negated() ? PAGE : PAGE * outer.all(source) / passing);
+			double fewest = passing
+					* innerTests.stream().filter(inner::isUnmeasured).mapToDouble(inner::share).min().orElse(1);
+			runs = Math.min(runs, join.negated() ? PAGE : PAGE * outer.all(source) / fewest);
 		}
 		// the values of IN are sorted, so it finds the rows of a key in their order
 		double lookups = join.negated() ? 0 : passing * (join.key().isUnique() ? 1 : 2 * RowEstimates.LOOKUP);

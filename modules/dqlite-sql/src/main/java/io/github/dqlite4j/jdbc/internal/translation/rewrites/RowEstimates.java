@@ -114,6 +114,18 @@ final class RowEstimates {
 					: 0.25;
 	}
 
+	/**
+	 * Return whether a test looks up a value in an index that has no figure, as those of
+	 * small tables have not.
+	 */
+	boolean isUnmeasured(Expression test) {
+		return Equality.bothWays(test)
+			.stream()
+			.anyMatch((equality) -> this.block.stored(equality.one()) instanceof StoredColumn column
+					&& column.leadsIndex() && isGiven(equality.other())
+					&& !Objects.requireNonNull(this.sizes.get(column.source())).hasFigure(column.column()));
+	}
+
 	double read(Query.Source source) {
 		return Objects.requireNonNull(this.rows.get(source));
 	}
