@@ -70,6 +70,8 @@ static const struct {
 	{ "dqlite_quick_field", 3, quick_field },
 	{ "dqlite_quick_format", 3, quick_format },
 	{ "dqlite_quick_truncate", 4, quick_truncate },
+	{ "dqlite_quick_date", 2, quick_date },
+	{ "dqlite_quick_days", 2, quick_days },
 	{ "dqlite_quick_has_zone", 1, quick_has_zone },
 	{ "dqlite_quick_json_part", -1, quick_json_part },
 	{ "dqlite_quick_json_text", -1, quick_json_text },

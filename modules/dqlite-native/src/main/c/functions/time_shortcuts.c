@@ -200,6 +200,33 @@ void quick_truncate(sqlite3_context *context, int count, sqlite3_value **argumen
 	}
 }
 
+void quick_date(sqlite3_context *context, int count, sqlite3_value **arguments)
+{
+	(void)count;
+	struct local_time time;
+	char text[TIMESTAMP_LENGTH];
+	if (read_time(context, arguments, true, &time) && time_format((struct moment){ time.wall, 0 }, text)) {
+		text[DATE_LENGTH] = '\0';
+		call_returns_copy(context, (struct reader){ text, text + DATE_LENGTH });
+	}
+}
+
+static bool read_stored_date(sqlite3_context *context, sqlite3_value *value, struct time_parts *parts)
+{
+	struct reader text;
+	return argument_if_text(context, value, &text) && date_is_stored(text) && time_parse(text, parts) == TIME_VALID;
+}
+
+void quick_days(sqlite3_context *context, int count, sqlite3_value **arguments)
+{
+	(void)count;
+	struct time_parts later;
+	struct time_parts earlier;
+	if (read_stored_date(context, arguments[0], &later) && read_stored_date(context, arguments[1], &earlier)) {
+		sqlite3_result_int64(context, (later.wall.seconds - earlier.wall.seconds) / SECONDS_PER_DAY);
+	}
+}
+
 void quick_has_zone(sqlite3_context *context, int count, sqlite3_value **arguments)
 {
 	(void)count;

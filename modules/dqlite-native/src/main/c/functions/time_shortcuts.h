@@ -19,6 +19,12 @@ void quick_format(sqlite3_context *context, int count, sqlite3_value **arguments
 /* (time, zone, unit, type) is date_trunc of a timestamp, an instant or a date. A date becomes an instant of the zone. */
 void quick_truncate(sqlite3_context *context, int count, sqlite3_value **arguments);
 
+/* (time, zone) is the cast of an instant to a date. */
+void quick_date(sqlite3_context *context, int count, sqlite3_value **arguments);
+
+/* (date, date) is the first less the second, for two in their stored form. */
+void quick_days(sqlite3_context *context, int count, sqlite3_value **arguments);
+
 /* (time) is whether a timestamp in its stored form has a Z. */
 void quick_has_zone(sqlite3_context *context, int count, sqlite3_value **arguments);
 

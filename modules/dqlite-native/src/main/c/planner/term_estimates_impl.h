@@ -45,6 +45,9 @@ static const Expr *operandWithSameKey(const Expr *expr)
 	if (expr->op == TK_CASE && expr->pLeft != NULL && isCall(expr->pLeft, "typeof", 1)) {
 		return listItem(expr, -1);
 	}
+	if (isCall(expr, "coalesce", 2) && isCall(listItem(expr, 0), "dqlite_quick_date", 2)) {
+		return listItem(expr, 1);
+	}
 	if (isCall(expr, "dqlite_convert", 2) && isText(listItem(expr, 1), "time")) {
 		return NULL;
 	}

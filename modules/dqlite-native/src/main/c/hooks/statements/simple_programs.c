@@ -20,7 +20,7 @@ static const char cheap_functions[] = " abs avg coalesce count current_date curr
 				      " quote random round sign strftime substr substring sum time total typeof unixepoch upper"
 				      " dqlite_add_interval dqlite_microseconds"
 				      " dqlite_quick_field dqlite_quick_format dqlite_quick_has_zone dqlite_quick_truncate"
-				      " dqlite_quick_json_has dqlite_quick_json_part dqlite_quick_json_text"
+				      " dqlite_quick_date dqlite_quick_days dqlite_quick_json_has dqlite_quick_json_part dqlite_quick_json_text"
 				      " iif dqlite_add dqlite_avg dqlite_bigint dqlite_convert dqlite_decimal dqlite_divide dqlite_divisor"
 				      " dqlite_fail dqlite_fit dqlite_glob dqlite_lower dqlite_modulo dqlite_multiply dqlite_now"
 				      " dqlite_number dqlite_round dqlite_shift dqlite_subtract dqlite_sum dqlite_upper"

@@ -37,7 +37,8 @@ final class SqlFunctions {
 	 * A shortcut may always answer NULL, and so leave the work to the SQL behind it.
 	 */
 	private void addShortcuts() throws SQLException {
-		for (String name : List.of("field", "format", "truncate", "has_zone", "json_part", "json_text", "json_has")) {
+		for (String name : List.of("field", "format", "truncate", "date", "days", "has_zone", "json_part", "json_text",
+				"json_has")) {
 			Function.create(this.connection, "dqlite_quick_" + name, new SqlFunction(0, (_) -> null), -1,
 					Function.FLAG_DETERMINISTIC | DIRECT_ONLY);
 		}

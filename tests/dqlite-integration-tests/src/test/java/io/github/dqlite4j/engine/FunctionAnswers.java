@@ -101,6 +101,7 @@ final class FunctionAnswers {
 			dqlite_microseconds(#, 'instant')
 			dqlite_quick_field(#, NULL, 'week'), dqlite_quick_format(#, NULL, 'YYYYéIW'), dqlite_quick_has_zone(#)
 			dqlite_quick_truncate(#, x'80000000000702e0', 'hour', 'instant')
+			dqlite_quick_date(#, x'80000000000702e0'), dqlite_quick_days(#, '2026-03-01')
 			dqlite_add_interval(#, 'timestamp', -13, 2, -1, NULL)
 			dqlite_shift(#, x'80000000000702e0', 'utc')
 			""";

@@ -78,6 +78,7 @@ class ShortcutPropertyTests {
 			lower(doc -> 'a' ->> 'b') | 'x'
 			(doc ->> 'a')::int        | 1
 			extract(year FROM made)   | 2026
+			day - date '2026-03-01'   | 3
 			date_trunc('day', made)   | '2026-03-01'
 			""")
 	void queryFindsTheIndexOfItsExpression(String expression, String value) throws SQLException {
@@ -107,6 +108,14 @@ class ShortcutPropertyTests {
 					"{\"b\": 1.50}", 1L);
 	}
 
+	@Test
+	void usualDatesGetAnAnswer() throws IOException {
+		assertThat(nodes.engine()
+			.values("SELECT dqlite_quick_date(?, x'80000000000702e0'), dqlite_quick_days('2024-03-01', '2023-03-01')",
+					"2027-01-03 14:30:05.000001000Z"))
+			.containsExactly("2027-01-02", 366L);
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "UTC", "Europe/Berlin", "America/Sao_Paulo", "Australia/Lord_Howe", "Pacific/Apia" })
 	void timesAgree(String zone) throws SQLException {
@@ -125,6 +134,9 @@ class ShortcutPropertyTests {
 				compare(time, "to_char(%s, '%s')".formatted(column, pattern()));
 			}
 			compare(time, "to_char(date_trunc('week', at), 'YYYY-MM-DD HH24')");
+			compare(time, "at::date || ''");
+			compare(time, (String) r.oneOf("day - date '2026-03-01'", "date '0001-01-01' - day", "at::date - day"));
+			compare(time, r.oneOf("made", "at", "day") + " >= timestamp '2000-01-01 00:00'");
 			compare(time, "max(at) || ''");
 			compare(time, r.oneOf("made", "at") + " < ?", Timestamp.valueOf(near(time)));
 		}

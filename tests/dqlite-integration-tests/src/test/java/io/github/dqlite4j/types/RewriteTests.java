@@ -89,6 +89,15 @@ class RewriteTests {
 	}
 
 	@Test
+	void alternativesOfAJoinFilterEachTable() throws SQLException {
+		assertThat(this.connection.unwrap(DqliteConnection.class)
+			.translation("select 1 as n from owner o join visit v on v.owner = o.id "
+					+ "where v.vet = 7 and o.id < 9 and o.id > v.vet or v.vet in (8, 9) and o.id = 3")
+			.statement()
+			.sql()).contains("where (o.id < 9 OR o.id = 3) AND (v.vet = 7 OR v.vet in (8, 9)) AND (v.vet = 7 and");
+	}
+
+	@Test
 	void groupsOfAKeyNeedNoSort() throws SQLException {
 		assertPlanLoses(Rewrite.GROUP_BY_KEY,
 				"select o.id, o.name, count(p.id) from owner o "
@@ -131,6 +140,14 @@ class RewriteTests {
 		// two of these visits have no owner, and two have the same
 		AnswerTests.check(this.connection, query + " => 1000");
 		assertThat(this.rewrites.lastRewrites()).containsExactly(Rewrite.EXISTS_AS_IN);
+	}
+
+	@Test
+	void pageDoesNotRelyOnATableWithoutStatisticsToFillIt() throws SQLException {
+		assertPlanLoses(Rewrite.EXISTS_AS_IN,
+				"select id from owner o where exists (select 1 from pet p "
+						+ "where p.owner = o.id and p.born = ?[local 2026-03-01T10:00]) order by since limit 20",
+				"by_since");
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package io.github.dqlite4j.oracle;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,7 +58,8 @@ final class QueryConditions {
 			case 9, 10 -> keyset(scope);
 			case 11, 12, 13, 14 -> exists(scope);
 			case 15 -> in(scope);
-			case 16, 17 -> condition("(§ or §)", next(scope), next(scope));
+			case 16 -> condition("(§ or §)", next(scope), next(scope));
+			case 17 -> alternatives(scope);
 			case 18 -> condition("not (§)", all(scope));
 			default -> condition(this.dice.of("((§) is not true)", "((§) is null)", "((§) = false)",
 					"coalesce(§, true)", "(case when § then 0 else 1 end = 1)"), next(scope));
@@ -155,6 +157,18 @@ final class QueryConditions {
 			case 1 -> condition("(case when § then § " + this.dice.of("end)", "else true end)"), test, simple(scope));
 			default -> condition("(§ or §)", test, next(scope));
 		};
+	}
+
+	/**
+	 * Return an {@code OR} whose branches test the same two terms, or nearly so.
+	 */
+	private Node alternatives(QueryScope scope) {
+		Term first = scope.term();
+		Term second = scope.term();
+		Function<Term, Node> tested = (term) -> this.dice.oneIn(6) ? simple(scope)
+				: test(term, () -> value(term.type()));
+		return condition(this.dice.of("(§ and § or § and §)", "((§ and §) or (§ and §))", "(§ and § or § or §)"),
+				tested.apply(first), tested.apply(second), tested.apply(second), tested.apply(first));
 	}
 
 	private Node keyset(QueryScope scope) {

@@ -20,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.Divisors;
 import io.github.dqlite4j.jdbc.internal.translation.numbers.Reals;
 import io.github.dqlite4j.jdbc.internal.translation.time.CalendarTimes;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeShortcuts;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 
 /**
@@ -122,12 +123,10 @@ public final class Arithmetic {
 			return Value.of(plain.with(left.sql(), right.sql()), Kind.UNKNOWN);
 		}
 		if (subtracts && (left.is(Kind.DATE) || right.is(Kind.DATE)) && isDate(left) && isDate(right)) {
-			return Value.of(
-					unlessNumber(left,
-							"CAST(julianday(" + day(context, left) + ") - julianday(" + day(context, right)
-									+ ") AS INTEGER)",
-							plain.with(left.sql(), right.sql())),
-					SqlType.INTEGER, Form.STORED);
+			String days = unlessNumber(left,
+					"CAST(julianday(" + day(context, left) + ") - julianday(" + day(context, right) + ") AS INTEGER)",
+					plain.with(left.sql(), right.sql()));
+			return Value.of(TimeShortcuts.days(context, left, right, days), SqlType.INTEGER, Form.STORED);
 		}
 		boolean addsToLeft = (subtracts || operator.equals("+")) && left.is(Kind.DATE) && isDays(right);
 		if (addsToLeft || operator.equals("+") && right.is(Kind.DATE) && isDays(left)) {

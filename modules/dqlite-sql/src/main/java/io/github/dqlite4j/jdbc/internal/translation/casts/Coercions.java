@@ -32,6 +32,7 @@ import io.github.dqlite4j.jdbc.internal.translation.numbers.StoredDecimals;
 import io.github.dqlite4j.jdbc.internal.translation.text.Texts;
 import io.github.dqlite4j.jdbc.internal.translation.time.ClockSql;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeLiterals;
+import io.github.dqlite4j.jdbc.internal.translation.time.TimeShortcuts;
 import io.github.dqlite4j.jdbc.internal.translation.time.TimeSql;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
@@ -243,6 +244,9 @@ public final class Coercions {
 			};
 		}
 		String time = converted(context, DecimalSql.number(context, value.withSql(local)), type, digits, name);
+		if (casts && type.kind() == Kind.DATE) {
+			return TimeShortcuts.date(context, value, time);
+		}
 		boolean mayBeInstant = hasForm && type.kind() == Kind.TIMESTAMP && context.timeRules().hasOlder()
 				&& !context.isInSchema();
 		return mayBeInstant ? withoutInstant(context, time, name) : time;

@@ -27,8 +27,15 @@ public final class Shortcuts {
 		Target target = context.target();
 		Origin origin = operand.origin();
 		return target.use() == Target.Use.STATEMENT && !target.isInSchema() && target.hasForms()
-				&& operand.known() == null && !origin.has(Trait.VOLATILE) && !origin.has(Trait.SUBQUERY)
-				&& (operand.column() != null || !origin.isConstant()) && !context.indexes().mentions(general);
+				&& operand.known() == null && mayRepeat(operand) && (operand.column() != null || !origin.isConstant())
+				&& !context.indexes().mentions(general);
+	}
+
+	/**
+	 * Return whether both a shortcut and the general SQL may calculate an operand.
+	 */
+	public static boolean mayRepeat(Value operand) {
+		return !operand.origin().has(Trait.VOLATILE) && !operand.origin().has(Trait.SUBQUERY);
 	}
 
 	/**

@@ -80,6 +80,7 @@ public final class Predicates {
 		if (predicate instanceof Expression.Between between) {
 			Splice text = new Splice(between.place());
 			List<Value> values = operands(text, List.of(between.value(), between.low(), between.high()), true, false);
+			IndexConditions searches = this.expressions.searches(between);
 			if (!values.isEmpty() && items(between.value()).size() == 1
 					&& TimeOperands.ofDay(this.context, values.get(0), ">=",
 							values.get(1)) instanceof List<String> first
@@ -87,8 +88,8 @@ public final class Predicates {
 							values.get(2)) instanceof List<String> last) {
 				text = new Splice(between.place()).put(List.of(between.value(), between.low()), first)
 					.put(between.high(), last.get(1));
+				searches = besideDays(searches, values.get(0));
 			}
-			IndexConditions searches = this.expressions.searches(between);
 			return (between.negated() || values.isEmpty() || searches == null) ? text.text()
 					: IndexedExpressions.withIndexCondition(this.context, this.scope, between, values,
 							searches.range(values.get(0), values.get(1), values.get(2),
@@ -132,9 +133,11 @@ public final class Predicates {
 			return text.text();
 		}
 		boolean single = items(binary.left()).size() == 1;
+		IndexConditions searches = this.expressions.searches(binary);
 		if (single && orders && TimeOperands.ofDay(this.context, values.get(0), operator,
 				values.get(1)) instanceof List<String> days) {
 			text = new Splice(binary.place()).put(List.of(binary.left(), binary.right()), days);
+			searches = besideDays(searches, values.get(0));
 		}
 		String documents = single ? JsonOperators.compare(this.context, values.get(0), operator, values.get(1)) : null;
 		if (documents != null) {
@@ -144,12 +147,18 @@ public final class Predicates {
 		if (whole == null && single && operator.equals("=")) {
 			whole = CaseFolding.byPattern(this.context, values.get(0), values.get(1));
 		}
-		IndexConditions searches = this.expressions.searches(binary);
 		return (whole != null) ? whole
 				: (searches == null) ? text.text()
 						: IndexedExpressions.withIndexCondition(this.context, this.scope, binary, values,
 								searches.comparison(values.get(0), operator, values.get(1),
 										searches.uncollated(text.text(), origin(binary), values)));
+	}
+
+	/**
+	 * An index on the column itself serves a test of its days as it is.
+	 */
+	private static @Nullable IndexConditions besideDays(@Nullable IndexConditions searches, Value rows) {
+		return (rows.indexed() != null) ? searches : null;
 	}
 
 	/**

@@ -15,6 +15,9 @@ public enum Rewrite {
 	/** See {@link KeysetBounds}. */
 	KEYSET_BOUNDS,
 
+	/** See {@link ImpliedFilters}. */
+	IMPLIED_FILTERS,
+
 	/** See {@link UnusedJoins}. */
 	UNUSED_JOINS,
 
@@ -42,6 +45,7 @@ public enum Rewrite {
 		switch (this) {
 			case OPTIONAL_FILTERS -> new OptionalFilters(draft, edits).apply();
 			case KEYSET_BOUNDS -> new KeysetBounds(draft, edits).apply();
+			case IMPLIED_FILTERS -> new ImpliedFilters(draft, edits).apply();
 			case UNUSED_JOINS -> new UnusedJoins(draft, edits).apply();
 			case EXISTS_AS_IN -> new ExistsAsIn(draft, edits).apply();
 			case GROUP_BY_KEY -> new GroupByKey(draft, edits).apply();

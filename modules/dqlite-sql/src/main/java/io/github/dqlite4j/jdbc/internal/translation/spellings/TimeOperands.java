@@ -79,13 +79,18 @@ public final class TimeOperands {
 			throws SQLException {
 		boolean isDay = day.known() != null
 				&& (day.kind().isTemporal() || day.text() instanceof String text && TimeValue.parse(text) != null);
-		if (!isDay || context.isInSchema() || !rows.is(Kind.DATE) || !TimeComparison.mayHaveTime(rows)
+		boolean isCalculated = day.known() == null && day.is(Kind.DATE) && day.column() == null && !day.type().copied()
+				&& day.origin().isConstant();
+		if (!(isDay || isCalculated) || context.isInSchema() || !rows.is(Kind.DATE) || !TimeComparison.mayHaveTime(rows)
 				|| rows.type().copied() || UnconvertedDates.apply(context, rows, day, true)
 				|| !(TimeComparison.of(context, List.of(rows, day), true) instanceof TimeComparison times)
 				|| times.form() != TimeForm.DATE) {
 			return null;
 		}
 		boolean isEnd = operator.equals("<=") || operator.equals(">");
+		if (isCalculated) {
+			return List.of(rows.sql(), isEnd ? "((" + day.sql() + ") || '~')" : day.sql());
+		}
 		return List.of(rows.sql(), times.operand(day, (text) -> (isEnd && text instanceof String) ? text + "~" : text));
 	}
 

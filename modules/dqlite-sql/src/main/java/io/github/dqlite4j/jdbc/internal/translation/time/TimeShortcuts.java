@@ -44,6 +44,23 @@ public final class TimeShortcuts {
 	}
 
 	/**
+	 * Shorten the cast of an instant to a date. Any other time needs one call anyway.
+	 */
+	public static String date(Context context, Value time, String general) {
+		return time.is(Kind.INSTANT) ? shortened(context, time, true, "date", List.of(), general) : general;
+	}
+
+	/**
+	 * Shorten the difference of two dates, of which one may be a constant.
+	 */
+	public static String days(Context context, Value later, Value earlier, String general) {
+		List<Value> dates = List.of(later, earlier);
+		boolean applies = dates.stream().anyMatch((date) -> Shortcuts.apply(context, date, general))
+				&& dates.stream().allMatch((date) -> date.is(Kind.DATE) && Shortcuts.mayRepeat(date));
+		return applies ? Shortcuts.before("days", List.of(later.sql(), earlier.sql()), general) : general;
+	}
+
+	/**
 	 * Shorten a test that tells the stored form of an instant from that of a local time.
 	 * @param ofInstant its answer for the first
 	 */
