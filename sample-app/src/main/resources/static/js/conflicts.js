@@ -10,7 +10,9 @@ export function questions(conflicts, ours, theirs) {
 
 function question(conflict, cell, ours, theirs) {
 	const isRow = cell === '*';
-	const text = (row) => !row ? 'deleted' : isRow ? rowName(conflict.table, row) : cellText(row, cell);
+	// the deletion of the memberships is no conflict, and so is always taken over
+	const kept = (row) => `${rowName(conflict.table, row)}, without the earlier ${conflict.table === 'team' ? 'members' : 'teams'}`;
+	const text = (row) => !row ? 'deleted' : isRow ? kept(row) : cellText(row, cell);
 	const name = rowName(conflict.table, conflict.base ?? conflict.ours ?? conflict.theirs);
 	const answer = (side, label, row) => element('label', {},
 		element('input', { type: 'radio', required: '', name: `${conflict.id} ${cell}`, value: side }),

@@ -21,7 +21,8 @@ export class Editor {
 
 	/**
 	 * The kind has the noun that begins the IDs in the page, the path in the API, and these functions:
-	 * nameOf(record), deletionQuestion(record), and add(values, options), which returns the message for the user.
+	 * nameOf(record), deletionQuestion(record), memberships(record), which returns those that the page shows as a parameter,
+	 * and add(values, options), which returns the message for the user.
 	 */
 	constructor(kind) {
 		this.#kind = kind;
@@ -169,13 +170,19 @@ export class Editor {
 
 	async #delete() {
 		const name = this.#kind.nameOf(this.#edited);
+		const seen = { version: this.#edited.version, ...this.#kind.memberships(this.#edited) };
 		try {
-			await request('DELETE', `${this.#path()}?${new URLSearchParams({ version: this.#edited.version })}`);
+			await request('DELETE', `${this.#path()}?${new URLSearchParams(seen)}`);
 		}
 		catch (error) {
-			if (error.status !== 404 || error.isMissingBranch) {
+			if (error.status === 409) {
+				// after a new membership, the form has nothing to take over
+				const fields = await this.#catchUp(error).catch(() => []);
 				throw Object.assign(new Error(`Nothing was deleted: someone else has changed ${name} meanwhile. `
-					+ 'Look at the form, and try again'), { fields: await this.#catchUp(error) });
+					+ 'Look at the form and the teams, and try again'), { fields });
+			}
+			if (error.status !== 404 || error.isMissingBranch) {
+				throw error;
 			}
 		}
 		return `${name} was deleted`;
@@ -225,6 +232,7 @@ export class Editor {
 		}
 		const firstMarked = () => this.#fields.find((field) => field.ariaInvalid === 'true');
 		firstMarked()?.focus();
+		firstMarked()?.scrollIntoView({ block: 'center' });
 		return errorUntil(() => !firstMarked(), error.status ? 'Nothing was saved: correct the marked fields' : error.message);
 	}
 

@@ -1,5 +1,6 @@
 import { Editor } from './editor.js';
 import { request } from './http.js';
+import { shownTeams } from './teams.js';
 
 /**
  * Returns the full name of an employee.
@@ -8,11 +9,16 @@ export function fullName(person) {
 	return `${person.firstName} ${person.lastName}`.trim();
 }
 
+function idsOf(team) {
+	return team.members.map(({ id }) => id);
+}
+
 export const employeeForm = new Editor({
 	noun: 'employee',
 	path: 'api/employees',
 	nameOf: fullName,
 	deletionQuestion: (person) => `Delete ${fullName(person)}, also from all teams?`,
+	memberships: (person) => ({ teams: shownTeams().filter((team) => idsOf(team).includes(person.id)).map(({ id }) => id) }),
 	async add(values, options) {
 		const team = document.getElementById('team').selectedOptions[0];
 		// one request, so that the employee is never saved without the team
@@ -30,6 +36,7 @@ export const teamForm = new Editor({
 	path: 'api/teams',
 	nameOf: (team) => team.name,
 	deletionQuestion: (team) => `Delete the team ${team.name}? Its members remain employees.`,
+	memberships: (team) => ({ members: shownTeams().filter(({ id }) => id === team.id).flatMap(idsOf) }),
 	async add(values, options) {
 		const { name } = await request('POST', 'api/teams', values, options);
 		return `The team ${name} was added`;

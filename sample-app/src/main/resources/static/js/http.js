@@ -73,6 +73,9 @@ async function write(target, options) {
 		});
 	}
 	return send(current, target, options, WRITE_MILLISECONDS).catch((error) => {
+		if (error.isMissingBranch) {
+			error.message += ', so nothing was changed. Someone may have deleted it: choose another one';
+		}
 		if (error.status < 500) {
 			throw error;
 		}

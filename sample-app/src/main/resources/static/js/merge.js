@@ -73,6 +73,10 @@ async function merge(other, chosen) {
 			conflicts.querySelector('input').focus();
 			throw errorUntil(() => !conflicts.hasChildNodes(), error.message);
 		}
+		if (chosen && error.status === 409) {
+			// the choices may be outdated, so this asks again
+			return merge(other);
+		}
 		throw error;
 	}
 }

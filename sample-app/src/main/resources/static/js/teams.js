@@ -23,6 +23,10 @@ export function enableTeams() {
 	});
 }
 
+export function shownTeams() {
+	return shown.teams;
+}
+
 /**
  * Shows teams and employees, and marks those that were changed since the last commit.
  */

@@ -134,6 +134,10 @@ async function revert(commit, item, chosen) {
 			form.querySelector('input').focus();
 			throw errorUntil(() => !form.isConnected, error.message);
 		}
+		if (chosen && error.status === 409) {
+			// the choices may be outdated, so this asks again
+			return revert(commit, item);
+		}
 		throw error;
 	}
 	return `“${commit.message}” was reverted`;

@@ -119,14 +119,14 @@ class BadRequestTests {
 	void invalidIdIsABadRequest(String uri) {
 		String id = uri.substring(uri.lastIndexOf('/') + 1);
 		expectProblem(this.api.get(uri), HttpStatus.BAD_REQUEST).jsonPath("$.detail")
-			.isEqualTo("Failed to convert 'id' with value: '" + id + "'");
+			.isEqualTo("Nothing was changed: id is '" + id + "', but must be an ID, such as 7");
 		expectProblem(this.api.delete(uri), HttpStatus.BAD_REQUEST);
 	}
 
 	@Test
 	void invalidEmployeeIdIsReported() {
 		expectProblem(this.api.put("/api/teams/1/members/abc"), HttpStatus.BAD_REQUEST).jsonPath("$.detail")
-			.isEqualTo("Failed to convert 'employeeId' with value: 'abc'");
+			.isEqualTo("Nothing was changed: employeeId is 'abc', but must be an ID, such as 7");
 	}
 
 	@Test

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.sample;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -47,6 +48,34 @@ class StaleRequestTests {
 		expectRefused(this.api.delete(delete, stale.get("version")));
 		assertThat(this.<String>read(this.ours, row, field)).isEqualTo("Newer");
 		this.api.delete(delete, this.<String>read(this.ours, row, "version")).expectStatus().isNoContent();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "employees, teams", "teams, members" })
+	void deletionStopsAtAMembershipThatWasNotSeen(String kind, String parameter) {
+		long employee = this.api.createEmployee(ApiClient.uniqueName("Late"));
+		long team = this.api.createTeam(ApiClient.uniqueName("Empty"));
+		this.api.put("/api/teams/{team}/members/{employee}", team, employee).expectStatus().isNoContent();
+		boolean ofTeam = kind.equals("teams");
+		String delete = "/api/" + kind + "/" + (ofTeam ? team : employee) + "?" + parameter + "=";
+		expectRefused(this.api.delete(delete));
+		expectRefused(this.api.delete(delete + "0"));
+		assertThat(this.api.summaryOf(team).members()).hasSize(1);
+		this.api.delete(delete + "0," + (ofTeam ? employee : team)).expectStatus().isNoContent();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "employees/2", "teams/2" })
+	void emptyVersionDoesNotSwitchTheCheckOff(String row) {
+		Map<String, Object> form = new HashMap<>(this.<Map<String, Object>>read(this.ours, row, "$"));
+		form.put("version", "");
+		put(this.ours, row, form).expectStatus().isBadRequest();
+		this.api.delete("/api/" + row + "?version=&branch=" + this.ours)
+			.expectStatus()
+			.isBadRequest()
+			.expectBody()
+			.jsonPath("$.detail")
+			.value(String.class, (detail) -> assertThat(detail).contains("version is ''", "such as 2026-"));
 	}
 
 	@Test

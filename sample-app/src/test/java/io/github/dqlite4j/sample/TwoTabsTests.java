@@ -131,6 +131,42 @@ class TwoTabsTests {
 	}
 
 	@Test
+	void deletionOfATeamStopsAtANewMember() {
+		b.press("[data-team=\"3\"]", "Enter");
+		b.ask("#team-form .delete");
+		a.typeEmployee("Late");
+		a.choose("#team", 3);
+		a.press("#firstName", "Enter");
+		a.awaitText("#notice", "joined Customer Success");
+		b.answer(true);
+		b.awaitText("#notice.error", "Nothing was deleted");
+		b.awaitText("#teams", "Late");
+		b.press("#team-form .delete", "Enter");
+		b.awaitText("#notice", "Customer Success was deleted");
+	}
+
+	@Test
+	void outdatedChoicesOfAMergeAreAskedAgain(@LocalServerPort int port) {
+		String other = ApiClient.uniqueName("other");
+		this.api.post("/api/versions/branches", Map.of("name", other)).expectStatus().isCreated();
+		change(a, "#title", "Ours");
+		commit("Ours");
+		a.open("http://127.0.0.1:" + port + "/?on=" + other);
+		change(a, "#title", "First");
+		commit("First");
+		b.open("http://127.0.0.1:" + port + "/?on=" + this.branch);
+		b.choose("#merge-from", other);
+		b.press("#merge-form [type=submit]", "Enter");
+		b.awaitText("#conflicts", "First");
+		b.evaluate("document.querySelector('#conflicts [value=THEIRS]').click()");
+		change(a, "#title", "Second");
+		commit("Second");
+		b.press("#conflicts button", "Enter");
+		b.awaitText("#conflicts", "Second");
+		assertThat(this.<String>read("employees/2", "title")).isEqualTo("Ours");
+	}
+
+	@Test
 	void employeeIsNotAddedWithoutATeamThatIsGone() {
 		b.typeEmployee("Late");
 		b.choose("#team", 3);

@@ -3,6 +3,7 @@ package io.github.dqlite4j.sample.employee;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 
 import io.github.dqlite4j.sample.idempotency.SavedRequests;
@@ -64,8 +65,9 @@ class EmployeeController {
 
 	@DeleteMapping("/{id}")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
-	void delete(@PathVariable long id, @RequestParam(required = false) @Nullable Instant version) {
-		this.service.delete(id, version);
+	void delete(@PathVariable long id, @RequestParam(required = false) @Nullable Instant version,
+			@RequestParam(required = false) @Nullable Set<Long> teams) {
+		this.service.delete(id, version, teams);
 	}
 
 }

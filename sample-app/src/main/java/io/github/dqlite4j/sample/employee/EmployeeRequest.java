@@ -31,7 +31,7 @@ public record EmployeeRequest(@SingleLine(groups = WholeName.class) @Nullable St
 		@SingleLine(groups = NameInParts.class) @Nullable String lastName, @SingleLine String title,
 		@NotNull(message = "must not be empty") @YearRange(min = 1900,
 				max = 2999) @JsonFormat(lenient = OptBoolean.FALSE) LocalDate startDate,
-		@Nullable Instant version) {
+		@JsonFormat(lenient = OptBoolean.FALSE) @Nullable Instant version) {
 
 	/**
 	 * Return the group of constraints to validate.

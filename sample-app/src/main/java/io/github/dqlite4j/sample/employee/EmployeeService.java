@@ -106,13 +106,19 @@ public class EmployeeService {
 	 * employee from all teams.
 	 * @param id the ID
 	 * @param version the version that the client has read, or {@code null} for any
+	 * @param teams the teams that the client has read, or {@code null} for any
 	 * @throws EmployeeNotFoundException if there is no employee with this ID
-	 * @throws OptimisticLockingFailureException if it has another version
+	 * @throws OptimisticLockingFailureException if it has another version or a further
+	 * team
 	 */
 	@Transactional
-	public void delete(long id, @Nullable Instant version) {
+	public void delete(long id, @Nullable Instant version, @Nullable Set<Long> teams) {
+		this.employees.lock(id);
 		Employee employee = find(id);
 		employee.requireVersion(version);
+		if (teams != null && !teams.containsAll(this.employees.findTeams(id))) {
+			throw new OptimisticLockingFailureException("Employee " + id + " is in a further team");
+		}
 		this.employees.delete(employee);
 		this.changes.announce();
 	}

@@ -1,9 +1,11 @@
 package io.github.dqlite4j.sample.team;
 
 import java.util.List;
+import java.util.Optional;
 
 import org.springframework.data.jpa.repository.EntityGraph;
 import org.springframework.data.jpa.repository.JpaRepository;
+import org.springframework.data.jpa.repository.NativeQuery;
 
 /**
  * Repository for teams.
@@ -22,5 +24,13 @@ public interface TeamRepository extends JpaRepository<Team, Long> {
 	 */
 	@EntityGraph(attributePaths = "members")
 	List<Team> findAllWithMembersByOrderByName();
+
+	/**
+	 * Lock a team, so that nobody can add a member until the transaction ends.
+	 * @param id the ID
+	 * @return the ID, if it exists
+	 */
+	@NativeQuery("select id from team where id = ?1 for update")
+	Optional<Long> lock(long id);
 
 }

@@ -2,6 +2,8 @@ package io.github.dqlite4j.sample.team;
 
 import java.time.Instant;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.OptBoolean;
 import io.github.dqlite4j.sample.validation.SingleLine;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the version that the client has read; without it, a rename overwrites
  * any name
  */
-public record TeamRequest(@SingleLine String name, @Nullable Instant version) {
+public record TeamRequest(@SingleLine String name, @JsonFormat(lenient = OptBoolean.FALSE) @Nullable Instant version) {
 
 	/**
 	 * Drop the blanks that a page does not show, so that two teams can't seem to have the

@@ -2,6 +2,7 @@ package io.github.dqlite4j.sample.team;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 import io.github.dqlite4j.sample.employee.Employee;
 import io.github.dqlite4j.sample.employee.EmployeeNotFoundException;
@@ -103,13 +104,19 @@ public class TeamService {
 	 * memberships.
 	 * @param id the ID
 	 * @param version the version that the client has read, or {@code null} for any
+	 * @param members the members that the client has read, or {@code null} for any
 	 * @throws TeamNotFoundException if there is no team with this ID
-	 * @throws OptimisticLockingFailureException if it has another version
+	 * @throws OptimisticLockingFailureException if it has another version or a further
+	 * member
 	 */
 	@Transactional
-	public void delete(long id, @Nullable Instant version) {
+	public void delete(long id, @Nullable Instant version, @Nullable Set<Long> members) {
+		this.teams.lock(id);
 		Team team = find(id);
 		team.requireVersion(version);
+		if (members != null && !team.getMembers().stream().map(Employee::getId).allMatch(members::contains)) {
+			throw new OptimisticLockingFailureException("Team " + id + " has a further member");
+		}
 		this.teams.delete(team);
 		this.changes.announce();
 	}
