@@ -13,7 +13,8 @@ change 'src/leader.h', qr/(?=\tleader_close_cb close_cb; )/, "\tstruct parking p
 change 'src/leader.h', qr/(?=\texec_work_cb work_cb;)/, "\tstruct queue_place place;\n";
 include 'src/config.h', 'rows/row_locks.h';
 change 'src/config.h', qr/(?=\tstruct memory_budget memory_budget;)/, "\tstruct row_budget row_budget;\n";
-change 'src/db.h', qr/(?=\tqueue pending_queue; )/, "\tstruct row_locks rows;\n";
+include 'src/db.h', 'hooks/commits/overtaking.h';
+change 'src/db.h', qr/(?=\tqueue pending_queue; )/, "\tstruct row_locks rows;\n\tstruct long_transactions long_transactions;\n";
 change 'src/db.c', qr/\tqueue_init\(&db->pending_queue\);\n\K/, "\trow_locks_init(&db->rows, &config->row_budget, \"vc_dqlite_event\");\n";
 change 'src/db.c', qr/(?=\t\*out = conn;)/, <<'C';
 	rv = btree_rows_add_functions(conn);

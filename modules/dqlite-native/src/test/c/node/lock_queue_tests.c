@@ -4,10 +4,12 @@
 #include <sqlite3.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sessions.h"
 
 #define SHARE_ROW(id) "SELECT dqlite_lock_row('SHARE', '', 't', " id ")"
+#define ENDLESS_QUERY "SELECT count(*) FROM (WITH RECURSIVE n (i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n) SELECT i FROM n)"
 #define ADVISORY_LOCK "SELECT dqlite_lock_key('UPDATE', '', 7)"
 
 /* In milliseconds. A statement that waits for its turn has a timer of one second, which the long wait must outlast. */
@@ -100,49 +102,89 @@ NODE_TEST(waiter_that_hangs_up_leaves_the_queue_and_frees_its_rows)
 
 /* The whole lock */
 
-static void overtake_nobody(uint64_t mode, const char *sql)
+static void outlast_a_moment(void)
+{
+	usleep((MOMENT_MILLISECONDS + 10) * 1000);
+}
+
+/* Leaves a statement waiting for a long transaction that has overtaken it, and returns that. Those that begin with APPEND are now usually long. */
+static struct session *wait_for_an_overtaker(struct session *whole, const char *sql)
 {
 	struct session *a = transaction(APPEND(a, "1"));
-	struct session *b = transaction(APPEND(b, "2"));
-	struct session *whole = session(mode);
-	struct session *alone = session(ROW_LOCKS);
-	struct session *begun = session(ROW_LOCKS);
-	run(whole, "BEGIN");
-	run(begun, "BEGIN");
+	outlast_a_moment();
 	send_blocked(whole, sql, a);
-	send_queued(alone, APPEND(x, "4"));
-	send_queued(begun, APPEND(y, "4"));
-
-	/* Readers, open transactions and their inner ones go on. */
-	expect_table("1 2 3 4");
-	run(a, APPEND(a, "4"));
-	run(inner_transaction(b), APPEND(i, "3") "; COMMIT");
+	struct session *b = transaction(APPEND(b, "2"));
+	outlast_a_moment();
 	run(a, "COMMIT");
+	await_waiters(b, 1, whole);
+	return b;
+}
+
+static void stop_nobody_and_get_a_turn(uint64_t mode, const char *sql)
+{
+	struct session *whole = session(mode);
+	struct session *usually_long = session(ROW_LOCKS);
+	run(whole, "BEGIN");
+	run(usually_long, "BEGIN");
+	struct session *b = wait_for_an_overtaker(whole, sql);
+	send_queued(usually_long, APPEND(l, "4"));
+
+	/* Readers, short writers, open transactions and their inner ones go on. */
+	expect_table("1a 2 3 4");
+	run(session(ROW_LOCKS), APPEND(x, "4"));
+	run(transaction("INSERT INTO t (id) VALUES (5)"), "COMMIT");
+	run(inner_transaction(b), APPEND(i, "3") "; COMMIT");
 	run(b, APPEND(b, "4"));
-	assert(!has_answer(whole));
+	outlast_a_moment();
+	assert(!has_answer(whole) && !has_answer(usually_long));
 	run(b, "COMMIT");
 
 	succeeds(whole);
 	run(whole, APPEND(w, "4") "; COMMIT");
-	succeeds(alone);
-	succeeds(begun);
-	run(begun, "COMMIT");
-	expect_table("1a 2b 3i 4abwxy");
+	succeeds(usually_long);
+	run(usually_long, "COMMIT");
+	expect_table("1a 2b 3i 4xbwl 5");
 }
 
-NODE_TEST(no_new_transaction_overtakes_one_without_row_locks)
+NODE_TEST(waiter_without_row_locks_stops_nobody_and_gets_its_turn)
 {
-	overtake_nobody(WHOLE_LOCK, "DELETE FROM t WHERE id = 0");
+	stop_nobody_and_get_a_turn(WHOLE_LOCK, "DELETE FROM t WHERE id = 0");
 }
 
-NODE_TEST(no_new_transaction_overtakes_one_that_asks_for_the_whole_lock)
+NODE_TEST(waiter_that_asks_for_the_whole_lock_stops_nobody_and_gets_its_turn)
 {
-	overtake_nobody(FAMILY_LOCK, "DELETE FROM t WHERE id = 0");
+	stop_nobody_and_get_a_turn(FAMILY_LOCK, "DELETE FROM t WHERE id = 0");
 }
 
-NODE_TEST(no_new_transaction_overtakes_a_write_that_cannot_be_logged)
+NODE_TEST(write_that_cannot_be_logged_stops_nobody_and_gets_its_turn)
 {
-	overtake_nobody(ROW_LOCKS, "CREATE TABLE u (x)");
+	stop_nobody_and_get_a_turn(ROW_LOCKS, "CREATE TABLE u (x)");
+}
+
+NODE_TEST(new_writer_gives_young_transactions_a_moment_to_end)
+{
+	struct session *whole = session(WHOLE_LOCK);
+	struct session *later = session(ROW_LOCKS);
+	const uint64_t start = now_milliseconds();
+	struct session *a = transaction(APPEND(a, "1"));
+	send_blocked(whole, APPEND(w, "2"), a);
+	run(later, APPEND(x, "2"));
+	assert(now_milliseconds() - start >= MOMENT_MILLISECONDS);
+	run(a, "COMMIT");
+	succeeds(whole);
+	expect_table("1a 2xw 3 4");
+}
+
+NODE_TEST(usually_long_transaction_passes_while_an_earlier_one_is_in_the_way)
+{
+	struct session *whole = session(WHOLE_LOCK);
+	struct session *earlier = transaction("INSERT INTO t (id) VALUES (5)");
+	struct session *b = wait_for_an_overtaker(whole, APPEND(w, "3"));
+	run(transaction(APPEND(l, "3")), "COMMIT");
+	run(b, "COMMIT");
+	run(earlier, "COMMIT");
+	succeeds(whole);
+	expect_table("1a 2b 3lw 4 5");
 }
 
 NODE_TEST(earlier_waiter_is_not_held_back_by_one_for_the_whole_lock)
@@ -162,14 +204,15 @@ NODE_TEST(earlier_waiter_is_not_held_back_by_one_for_the_whole_lock)
 
 NODE_TEST(new_transactions_go_on_when_the_waiter_for_the_whole_lock_has_gone)
 {
-	struct session *a = transaction(APPEND(a, "1"));
 	struct session *whole = session(WHOLE_LOCK);
 	struct session *later = session(ROW_LOCKS);
-	send_blocked(whole, APPEND(w, "2"), a);
-	send_queued(later, APPEND(x, "2"));
+	wait_for_an_overtaker(whole, APPEND(w, "3"));
+	run(later, "BEGIN");
+	send_queued(later, APPEND(x, "3"));
 	hang_up(whole);
 	succeeds(later);
-	expect_table("1 2x 3 4");
+	run(later, "COMMIT");
+	expect_table("1a 2 3x 4");
 }
 
 NODE_TEST(whole_lock_lasts_until_the_end_of_its_transaction)
@@ -472,10 +515,12 @@ NODE_TEST(timeout_for_the_whole_lock_names_the_holder_also_to_those_behind_it)
 	run_failing(whole, APPEND(w, "2"), SQLITE_BUSY);
 	expect_message(whole, a->name);
 	expect_message(whole, "ms for the whole database, in which rows are locked");
-	send_blocked(session(WHOLE_LOCK), APPEND(w, "2"), a);
+	run(a, "ROLLBACK");
+	struct session *b = wait_for_an_overtaker(session(WHOLE_LOCK), APPEND(w, "2"));
 	set_wait(behind, SHORT_WAIT);
+	run(behind, "BEGIN");
 	run_failing(behind, APPEND(b, "3"), SQLITE_BUSY);
-	expect_message(behind, a->name);
+	expect_message(behind, b->name);
 	expect_message(behind, "behind an earlier statement that needs it");
 }
 
@@ -548,6 +593,51 @@ NODE_TEST(wait_for_a_row_ends_while_its_holder_runs_a_statement)
 	send_unread_query(a);
 	fails(b, FAILURE_ROW_TIMEOUT);
 	expect_message(b, a->name);
+	succeeds(a);
+}
+
+static struct session *patient(struct session *session, uint64_t milliseconds)
+{
+	session->mode |= PATIENT;
+	set_wait(session, milliseconds);
+	return session;
+}
+
+NODE_TEST(patient_writers_outlast_a_holder_that_works)
+{
+	struct session *a = transaction(APPEND(a, "1"));
+	struct session *alone = patient(session(ROW_LOCKS), LONG_WAIT);
+	struct session *whole = patient(session(WHOLE_LOCK), LONG_WAIT);
+	struct session *of_row = patient(transaction(APPEND(b, "2")), LONG_WAIT);
+	struct session *limited = session(ROW_LOCKS);
+	set_wait(limited, LONG_WAIT + 10 * SHORT_WAIT);
+	send_blocked(of_row, APPEND(b, "1") "; COMMIT", a);
+	send_sql(a, ENDLESS_QUERY);
+	await_state(a, "running");
+	send_queued(alone, APPEND(x, "3"));
+	send_queued(whole, APPEND(w, "4"));
+	run_failing(limited, APPEND(l, "3"), SQLITE_BUSY);
+	assert(!has_answer(alone) && !has_answer(whole) && !has_answer(of_row));
+	hang_up(a);
+	succeeds(of_row);
+	succeeds(alone);
+	succeeds(whole);
+	expect_table("1b 2b 3x 4w");
+}
+
+NODE_TEST(patient_writers_give_up_on_a_holder_that_does_nothing)
+{
+	struct session *a = transaction(APPEND(a, "1"));
+	struct session *busy = transaction(APPEND(b, "2"));
+	struct session *of_row = patient(transaction(APPEND(c, "3")), 10 * SHORT_WAIT);
+	send_impatient(of_row, APPEND(c, "1"), a);
+	/* The work of another one does not count. */
+	send_sql(busy, ENDLESS_QUERY);
+	fails(of_row, FAILURE_ROW_TIMEOUT);
+	hang_up(busy);
+	take_turn();
+	send_unread_query(a);
+	run_failing(patient(session(ROW_LOCKS), SHORT_WAIT), APPEND(x, "4"), SQLITE_BUSY);
 	succeeds(a);
 }
 

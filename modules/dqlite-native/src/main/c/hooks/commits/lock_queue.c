@@ -13,7 +13,10 @@
 #include "src/server.h"
 #include "src/utils.h"
 
-enum { NS_PER_MILLISECOND = 1000 * 1000, TURN_TIMER_MILLISECONDS = 1000, DEEPEST_FAMILY = 16 };
+enum { NS_PER_MILLISECOND = 1000 * 1000, TURN_TIMER_MILLISECONDS = 1000, DEEPEST_FAMILY = 16, LONGEST_CHAIN = 16 };
+
+/* Each waiter keeps a connection of its pool, which has spares for this many (BlockedWriters in the driver). Further ones give up in time. */
+enum { MOST_PATIENT_WAITERS = 32 };
 
 static struct exec *exec_at(const queue *link)
 {
@@ -77,11 +80,37 @@ static const struct exec *earlier_claim(const struct exec *exec)
 	return NULL;
 }
 
+/* The parked transactions, and then the holder of the lock if it is idle */
+static struct leader *next_holder(const struct db *db, const struct leader *previous)
+{
+	struct leader *active = db->active_leader;
+	if (previous != NULL && !previous->parking.rows.is_parked) {
+		return NULL;
+	}
+	struct leader *parked = previous != NULL ? parking_next(previous) : parking_first(db);
+	return parked != NULL ? parked : active != NULL && active->exec == NULL && !active->parking.rows.is_parked ? active : NULL;
+}
+
+static bool is_held_back(const struct exec *exec)
+{
+	const struct exec *claim = earlier_claim(exec);
+	if (claim == NULL) {
+		return false;
+	}
+	const struct db *db = exec->leader->db;
+	enum obstacle highest = ALL_ARE_YOUNG;
+	for (const struct leader *holder = next_holder(db, NULL); holder != NULL; holder = next_holder(db, holder)) {
+		const enum obstacle obstacle = blocks(holder, claim->leader) ? overtaking_obstacle(holder) : ALL_ARE_YOUNG;
+		highest = obstacle > highest ? obstacle : highest;
+	}
+	return !overtaking_is_allowed(exec->leader, highest);
+}
+
 bool lock_queue_admits(const struct exec *exec)
 {
 	const struct leader *leader = exec->leader;
 	const bool is_writing = leader->db->active_leader == leader && sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE;
-	return exec->place.arrived_ns == 0 || (!lock_queue_is_blocked(leader) && (is_writing || earlier_claim(exec) == NULL));
+	return exec->place.arrived_ns == 0 || (!lock_queue_is_blocked(leader) && (is_writing || !is_held_back(exec)));
 }
 
 void lock_queue_arrive(struct exec *exec)
@@ -119,17 +148,6 @@ static bool join_family(struct leader *leader)
 		member->parking.inner_began_ns = uv_hrtime();
 	}
 	return member != NULL;
-}
-
-/* The parked transactions, and then the holder of the lock if it is idle */
-static struct leader *next_holder(const struct db *db, const struct leader *previous)
-{
-	struct leader *active = db->active_leader;
-	if (previous != NULL && !previous->parking.rows.is_parked) {
-		return NULL;
-	}
-	struct leader *parked = previous != NULL ? parking_next(previous) : parking_first(db);
-	return parked != NULL ? parked : active != NULL && active->exec == NULL && !active->parking.rows.is_parked ? active : NULL;
 }
 
 /* A client cancels a statement by hanging up, which the node only looks for now and then. */
@@ -207,6 +225,7 @@ static int refusal_of(struct exec *exec)
 bool lock_queue_refuses(struct exec *exec)
 {
 	exec->leader->parking.refusal = refusal_of(exec);
+	exec->leader->parking.overtaking.has_overtaken |= earlier_claim(exec) != NULL;
 	return exec->leader->parking.refusal != 0;
 }
 
@@ -234,16 +253,54 @@ static struct leader *blocker_of(const struct leader *waiter)
 	return holder == NULL && is_running && waiter->parking.blocker != 0 && active->parking.family == waiter->parking.blocker ? active : holder;
 }
 
+/* When the transaction has last done something for which a statement waits, also by way of others. Returns 0 if there is none. */
+static uint64_t last_progress_ns(const struct leader *waiter)
+{
+	const struct leader *active = waiter->db->active_leader;
+	const struct leader *holder = waiter;
+	for (int depth = 0; depth < LONGEST_CHAIN && holder != NULL && (depth == 0 || (holder != active && client_is_waiting(holder->data))); depth++) {
+		const struct leader *blocker = blocker_of(holder);
+		holder = blocker != NULL ? blocker : active;
+	}
+	if (holder == NULL || holder == waiter) {
+		return 0;
+	}
+	const struct gateway *g = holder->data;
+	const uint64_t now = uv_hrtime();
+	const uint64_t active_ns = g->client.active_at * NS_PER_MILLISECOND;
+	return (holder == active && holder->exec != NULL && !client_is_sending(g)) || active_ns > now ? now : active_ns;
+}
+
+static bool is_patient(const struct exec *exec)
+{
+	const queue *all = &exec->leader->db->pending_queue;
+	unsigned ahead = 0;
+	for (const queue *link = all->next; link != all && link != &exec->queue; link = link->next) {
+		ahead++;
+	}
+	return (exec->leader->parking.mode & PATIENT) != 0 && ahead < MOST_PATIENT_WAITERS;
+}
+
+/* What is left of a wait that has begun then */
+static uint64_t patience_left(const struct exec *exec, uint64_t milliseconds, uint64_t since_ns)
+{
+	const uint64_t left = time_left(milliseconds, since_ns);
+	const uint64_t progress_ns = left == 0 && is_patient(exec) ? last_progress_ns(exec->leader) : 0;
+	return progress_ns != 0 ? time_left(milliseconds, progress_ns) : left;
+}
+
 uint64_t lock_queue_timeout(struct exec *exec)
 {
 	struct parking *parking = &exec->leader->parking;
 	const struct leader *blocker = blocker_of(exec->leader);
 	parking->blocker = blocker != NULL ? blocker->parking.family : 0;
 	if (!parking->is_open) {
-		return time_left(client_lock_wait(exec->leader), exec->place.arrived_ns);
+		const uint64_t left = patience_left(exec, client_lock_wait(exec->leader), exec->place.arrived_ns);
+		/* Nothing else tells when it may overtake. */
+		return parking->rows.db != NULL && left > MOMENT_MILLISECONDS / 2 ? MOMENT_MILLISECONDS / 2 : left;
 	}
 	exec->place.blocked_ns = exec->place.blocked_ns == 0 && blocker != NULL ? uv_hrtime() : exec->place.blocked_ns;
-	const uint64_t left = exec->place.blocked_ns != 0 ? time_left(parking->row_wait, exec->place.blocked_ns) : 0;
+	const uint64_t left = exec->place.blocked_ns != 0 ? patience_left(exec, parking->row_wait, exec->place.blocked_ns) : 0;
 	return blocker == NULL && left == 0 ? TURN_TIMER_MILLISECONDS : left;
 }
 
@@ -286,6 +343,10 @@ bool lock_queue_goes_on(struct exec *exec, raft_timer_cb timer_ended)
 	if (left > 0 && raft_state(leader->raft) == RAFT_LEADER) {
 		raft_timer_stop(leader->raft, &exec->timer);
 		if (raft_timer_start(leader->raft, &exec->timer, left, 0, timer_ended) == RAFT_OK) {
+			/* This may run the statement to its end. */
+			if (earlier_claim(exec) != NULL && lock_queue_admits(exec)) {
+				parking_offer_lock(leader->db, true);
+			}
 			return true;
 		}
 	}

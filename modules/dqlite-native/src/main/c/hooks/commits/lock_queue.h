@@ -5,7 +5,7 @@
  * Decides who gets the write lock next: the statement that has arrived first, of those that nothing else keeps waiting. That may be a
  * reservation (reservation.h), or a parked transaction (parking.h) that has one of its keys, or beside which it can't run at all.
  *
- * No new transaction overtakes a statement that waits for all who are parked, so that can't starve. The transactions of one thread are a
+ * overtaking.h says which new transactions pass a statement that waits for all who are parked. The transactions of one thread are a
  * family. They don't keep each other from the whole lock, and whoever waits for one of them waits for all. rows/rules.h has the rules.
  */
 
@@ -44,7 +44,7 @@ bool lock_queue_admits(const struct exec *exec);
 /* Whether the statements of a connection need the database for its family alone */
 bool lock_queue_wants_all(const struct leader *leader);
 
-/* The milliseconds until its wait ends, or until one for its turn must be looked at again */
+/* The milliseconds until its wait ends, or until it must be looked at again */
 uint64_t lock_queue_timeout(struct exec *exec);
 
 void lock_queue_enter(struct exec *exec);

@@ -91,10 +91,13 @@ static void found_family(struct parking *parking)
 	parking->family = parking->family != 0 ? parking->family : ++families;
 }
 
-static void open_transaction(struct parking *parking)
+static void open_transaction(struct leader *leader)
 {
-	parking->is_open = true;
-	found_family(parking);
+	if (!leader->parking.is_open) {
+		overtaking_opened(leader);
+	}
+	leader->parking.is_open = true;
+	found_family(&leader->parking);
 }
 
 bool parking_give_up_lock(struct leader *holder)
@@ -123,7 +126,7 @@ bool parking_steps_aside(struct leader *holder)
 		schema_mark_statement_ended(&gateway_of(holder)->client.mark);
 	}
 	row_writer_end_statement(&parking->rows);
-	open_transaction(parking);
+	open_transaction(holder);
 	return parking_give_up_lock(holder);
 }
 
@@ -307,7 +310,7 @@ bool parking_repeats(struct exec *exec)
 	schema_mark_statement_ended(&g->client.mark);
 	row_writer_undo_statement(&parking->rows);
 	if (!parking->is_open && sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE) {
-		open_transaction(parking);
+		open_transaction(leader);
 	}
 	if (!parking_give_up_lock(leader)) {
 		lose(exec, SQLITE_NOMEM);
@@ -317,8 +320,10 @@ bool parking_repeats(struct exec *exec)
 	return true;
 }
 
-static void end_transaction(struct parking *parking)
+static void end_transaction(struct leader *leader)
 {
+	struct parking *parking = &leader->parking;
+	overtaking_ended(leader);
 	row_writer_end(&parking->rows);
 	parking->last_statement = 0;
 	parking->is_open = parking->is_exclusive = false;
@@ -349,13 +354,13 @@ void parking_statement_ended(struct leader *leader)
 		pending_show(gateway_of(leader)->client.file, false);
 	}
 	if (!rows->is_parked && sqlite3_txn_state(leader->conn, NULL) != SQLITE_TXN_WRITE) {
-		end_transaction(parking);
+		end_transaction(leader);
 	} else if (parking->stage == STATEMENT_HAS_RUN && !parking->is_open && rows->level != WATCH_NOTHING) {
 		/* BEGIN IMMEDIATE has run alone, and written nothing. */
 		if (parking->was_alone && (parking->mode & BRIEF) == 0) {
 			row_writer_begin(rows, WATCH_CHANGES);
 		}
-		open_transaction(parking);
+		open_transaction(leader);
 	}
 	rows->wait = (struct row_wait){ 0 };
 	parking->stage = STATEMENT_ARRIVED;

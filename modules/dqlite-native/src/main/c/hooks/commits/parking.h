@@ -20,6 +20,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "overtaking.h"
 #include "rows/row_locks.h"
 #include "src/raft.h"
 #include "src/tuple.h"
@@ -35,6 +36,7 @@ enum lock_mode {
 	ROW_LOCKS = 1,
 	EXCLUSIVE = 2, /* From now on, only the transactions of its family may be open beside it. */
 	BRIEF = 4,     /* It is never parked, may write sqlite_sequence, and fails if it meets a row of another one. */
+	PATIENT = 8,   /* The time of a wait begins again whenever its holder does something. */
 };
 
 /* Of a connection. Times are those of uv_hrtime. */
@@ -56,6 +58,7 @@ struct parking {
 	uint64_t opened_ns;
 	uint64_t idle_since_ns;
 	uint64_t inner_began_ns;
+	struct overtaking overtaking;
 	uint64_t last_wanted_ns; /* when somebody has last given up waiting for it */
 
 	/* Of its statement */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.internal.BlockedWriters;
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.Password;
@@ -30,7 +31,7 @@ public enum OptionKey {
 			Duration.ofSeconds(30), ConnectionOptions::readTimeout),
 
 	BUSY_TIMEOUT("busyTimeout", "How long a write waits for other writers, such as 5s; 0 means not at all",
-			OptionKey::duration, Duration.ofSeconds(5), ConnectionOptions::busyTimeout),
+			OptionKey::duration, BlockedWriters.DEFAULT_TIMEOUT, ConnectionOptions::busyTimeout),
 
 	TRANSACTION_MODE("transactionMode",
 			"When a transaction takes the write lock: isolation, as its isolation level requires; immediate or "

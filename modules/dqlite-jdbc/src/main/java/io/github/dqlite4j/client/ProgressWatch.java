@@ -22,8 +22,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the default read timeout from ending a statement or commit that is only long. The
  * node says nothing until it is done, so it is asked on another connection. If it is
- * working on the request, the timeout starts again. A node that is frozen, cut off or
- * unable to commit confirms nothing, and its requests time out.
+ * working on the request, or lets it wait for a lock, the timeout starts again. A node
+ * that is frozen, cut off or unable to commit confirms nothing, and its requests time
+ * out.
  * <p>
  * The same answer tells the {@link LongWriteLog} whether a statement holds the write
  * lock.
@@ -108,7 +109,7 @@ final class ProgressWatch {
 
 	private boolean isWorking(NodeConnection connection) {
 		try {
-			return askNode(connection).isWorking((open) -> open.comesFrom(connection.localAddress()), Duration.ZERO);
+			return askNode(connection).willAnswer((open) -> open.comesFrom(connection.localAddress()));
 		}
 		catch (IOException ex) {
 			logger.debug("Node {} does not tell what it works on: {}", connection.address(), ex.getMessage());

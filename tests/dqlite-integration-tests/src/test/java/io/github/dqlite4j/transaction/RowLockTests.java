@@ -188,13 +188,14 @@ class RowLockTests {
 	@ValueSource(strings = { "select 1 for update", "lock table account",
 			"with a as (delete from entry returning 1) select count(*) from a, account",
 			"alter table account add column note text", "create table other (a int)" })
-	void wholeLockWaitsForAllAndIsNotOvertaken(String sql) throws Exception {
+	void wholeLockWaitsForAllAndStopsNobodyMeanwhile(String sql) throws Exception {
 		SteppedClient first = client().runs(add(1, 1));
 		SteppedClient whole = client().waitsIn(sql);
-		SteppedClient late = client().waitsIn(add(2, 1));
+		SteppedClient late = client().runs(add(2, 1), "commit");
+		whole.stillWaits();
 		first.runs(add(1, 1), "commit");
 		assertThat(whole.answer()).doesNotMatch("\\w{5} .*");
-		late.stillWaits();
+		late.waitsIn(add(2, 1));
 		whole.runs("commit");
 		assertThat(late.answer()).isEqualTo("1");
 	}
@@ -336,11 +337,11 @@ class RowLockTests {
 		SteppedClient small = client().runs(add(1, 1));
 		SteppedClient large = client().runs(add(2, 1));
 		large.waitsIn("insert into entry (note) select repeat('x', 1000000) from generate_series(1, 70)");
-		SteppedClient impatient = client("busyTimeout=300ms");
-		assertThat(impatient.answerTo(add(3, 1))).startsWith("40001").contains("too much for row locks");
+		client().runs(add(3, 1), "commit");
 		small.runs("commit");
 		assertThat(large.answer()).isEqualTo("70");
-		assertThat(impatient.runs("rollback").answerTo(add(3, 1))).contains(large.name, "too much for row locks");
+		assertThat(client("busyTimeout=300ms").answerTo(add(3, 1))).startsWith("40001")
+			.contains(large.name, "too much for row locks");
 		small.waitsIn(add(1, 1));
 		large.runs("rollback");
 		assertThat(small.answer()).isEqualTo("1");

@@ -70,17 +70,17 @@ class RowLockVersionTests {
 	}
 
 	@Test
-	void commitWaitsForOpenWritersAndIsNotOvertaken() throws Exception {
+	void commitWaitsForOpenWritersAndHasThoseThatPassIt() throws Exception {
 		SteppedClient first = client("versions=true").runs(add(1), INSERT);
 		SteppedClient second = client("versions=true").runs(add(2), INSERT);
 		this.versions.waitsIn("select dolt_commit('-Am', 'second')");
-		SteppedClient late = client("versions=true").waitsIn(add(3));
+		SteppedClient late = client("versions=true").runs(add(3));
 		second.runs("commit");
 		first.runs("commit");
-		assertThat(this.versions.answer()).matches("\\[\\w+]");
-		assertThat(late.answer()).isEqualTo("1");
+		this.versions.stillWaits();
 		late.runs("commit");
-		assertThat(this.versions.answerTo("select n from item as of 'HEAD' order by id")).isEqualTo("[1, 1, 0, 7, 7]");
+		assertThat(this.versions.answer()).matches("\\[\\w+]");
+		assertThat(this.versions.answerTo("select n from item as of 'HEAD' order by id")).isEqualTo("[1, 1, 1, 7, 7]");
 		assertThat(this.versions.answerTo("select n from item as of 'HEAD~1' order by id")).isEqualTo("[0, 0, 0]");
 	}
 

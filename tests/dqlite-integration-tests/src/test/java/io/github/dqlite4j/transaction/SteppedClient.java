@@ -100,6 +100,10 @@ final class SteppedClient implements AutoCloseable {
 		return this;
 	}
 
+	boolean hasAnswer() {
+		return this.answer.isDone();
+	}
+
 	String answer() throws Exception {
 		return this.answer.get(Awaiting.DEADLINE.toSeconds(), TimeUnit.SECONDS);
 	}

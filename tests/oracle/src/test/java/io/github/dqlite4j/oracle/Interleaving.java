@@ -223,12 +223,14 @@ final class Interleaving implements AutoCloseable {
 	}
 
 	/**
-	 * A new writer queues behind a request for the whole lock, and no holder counts it.
+	 * A new writer that has not passed a request for the whole lock at once queues behind
+	 * it, and no holder counts it.
 	 */
 	private static boolean isBehindWholeLock(OpenConnection waiter, List<OpenConnection> waiting) {
-		return waiter.lock().equals("none") && waiting.stream()
-			.anyMatch((other) -> other.statement().equals("BEGIN IMMEDIATE")
-					&& other.stateAge().compareTo(waiter.stateAge()) > 0);
+		return waiter.lock().equals("none") && waiter.stateAge().toSeconds() > 0
+				&& waiting.stream()
+					.anyMatch((other) -> other.statement().equals("BEGIN IMMEDIATE")
+							&& other.stateAge().compareTo(waiter.stateAge()) > 0);
 	}
 
 	private void send(int transaction, String sql) {

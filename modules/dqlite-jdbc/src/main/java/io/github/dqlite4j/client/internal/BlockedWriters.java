@@ -17,6 +17,16 @@ public final class BlockedWriters {
 	 */
 	public static final Duration INTERVAL = Duration.ofMillis(500);
 
+	/**
+	 * The default of {@code busyTimeout}.
+	 */
+	public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
+
+	/**
+	 * How many writers of a database the engine lets wait beyond that time.
+	 */
+	public static final int MOST_PATIENT = 32;
+
 	private static final List<Consumer<Duration>> listeners = new CopyOnWriteArrayList<>();
 
 	private BlockedWriters() {

@@ -37,8 +37,19 @@ public record LeaderReport(long id, NodeReport status, List<OpenConnection> conn
 	 * @param pause how long a connection may pause between two statements
 	 */
 	public boolean isWorking(Predicate<OpenConnection> which, Duration pause) {
-		return this.status.stalled().compareTo(STALLED) < 0 && this.connections.stream()
-			.anyMatch(which.and((open) -> open.isRunning() || open.stateAge().compareTo(pause) < 0));
+		return goesOn(which.and((open) -> open.isRunning() || open.stateAge().compareTo(pause) < 0));
+	}
+
+	/**
+	 * Return whether the leader will answer the request of a connection by itself. It
+	 * ends a wait for a lock when that has lasted too long.
+	 */
+	public boolean willAnswer(Predicate<OpenConnection> which) {
+		return goesOn(which.and((open) -> open.isRunning() || open.waitsForLock()));
+	}
+
+	private boolean goesOn(Predicate<OpenConnection> busy) {
+		return this.status.stalled().compareTo(STALLED) < 0 && this.connections.stream().anyMatch(busy);
 	}
 
 }

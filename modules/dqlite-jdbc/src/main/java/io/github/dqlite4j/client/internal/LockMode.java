@@ -11,19 +11,24 @@ import io.github.dqlite4j.protocol.Request;
  * @param patience how long a transaction that has written waits for others
  * @param outer the session of the transaction that waits for this one on the same thread,
  * or 0
+ * @param followsProgress whether the time of a wait begins again whenever its holder does
+ * something. A node of 80178aee ignores that
  */
-public record LockMode(Kind kind, Duration patience, long outer) {
+public record LockMode(Kind kind, Duration patience, long outer, boolean followsProgress) {
+
+	private static final int FOLLOWS_PROGRESS = 8;
 
 	/**
 	 * That of a session that has said nothing.
 	 */
-	public static final LockMode WHOLE = new LockMode(Kind.WHOLE, Duration.ZERO, 0);
+	public static final LockMode WHOLE = new LockMode(Kind.WHOLE, Duration.ZERO, 0, false);
 
 	/**
 	 * Return the request that tells the node.
 	 */
 	public Request request() {
-		return Request.rowLocks(this.kind.bits, this.patience.toMillis(), this.outer);
+		return Request.rowLocks(this.kind.bits | (this.followsProgress ? FOLLOWS_PROGRESS : 0),
+				this.patience.toMillis(), this.outer);
 	}
 
 	/**
@@ -31,7 +36,7 @@ public record LockMode(Kind kind, Duration patience, long outer) {
 	 * goes on then.
 	 */
 	public LockMode withoutWait() {
-		return new LockMode(this.kind, Duration.ZERO, this.outer);
+		return new LockMode(this.kind, Duration.ZERO, this.outer, false);
 	}
 
 	/**

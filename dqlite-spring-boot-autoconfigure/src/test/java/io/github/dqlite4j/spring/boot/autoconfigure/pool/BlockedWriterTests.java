@@ -132,10 +132,10 @@ class BlockedWriterTests {
 			List<Future<Integer>> writes;
 			try (Connection holder = DriverManager.getConnection(this.url)) {
 				lock(holder);
-				writes = start(60, (id) -> insert(pool, id));
-				Awaiting.until("40 writers wait for the lock, and 20 for the pool", () -> waitingForLock() == 40
+				writes = start(92, (id) -> insert(pool, id));
+				Awaiting.until("72 writers wait for the lock, and 20 for the pool", () -> waitingForLock() == 72
 						&& pool.getHikariPoolMXBean().getThreadsAwaitingConnection() == 20);
-				assertThat(Awaiting.holdsWithin(Duration.ofSeconds(2), () -> waitingForLock() > 40)).isFalse();
+				assertThat(Awaiting.holdsWithin(Duration.ofSeconds(2), () -> waitingForLock() > 72)).isFalse();
 				assertThat(pool.getHikariPoolMXBean().getTotalConnections()).isEqualTo(10);
 				holder.commit();
 			}

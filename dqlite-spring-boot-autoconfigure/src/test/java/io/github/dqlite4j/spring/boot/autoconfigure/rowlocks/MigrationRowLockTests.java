@@ -43,7 +43,7 @@ class MigrationRowLockTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "flyway", "liquibase" })
-	void migrationWaitsForOpenWritersAndIsNotOvertaken(String tool) throws Exception {
+	void migrationWaitsForOpenWritersAndStopsNoNewOne(String tool) throws Exception {
 		DataSource source = new DriverManagerDataSource(node.url() + "?busyTimeout=4m");
 		JdbcTemplate jdbc = new JdbcTemplate(source);
 		migrate(tool, source, 1, "create table price (amount int)");
@@ -52,23 +52,22 @@ class MigrationRowLockTests {
 				jdbc.update("insert into price values (1)");
 				pause.run();
 			}))) {
-			FutureTask<?> migration = startWaiting(1,
+			FutureTask<?> migration = startWaiting(
 					() -> migrate(tool, source, 2, "update price set amount = amount * 100"));
-			FutureTask<?> late = startWaiting(2, () -> jdbc.update("insert into price values (2)"));
+			jdbc.update("insert into price values (2)");
 			open.finish();
 			migration.get();
-			late.get();
 		}
-		assertThat(jdbc.queryForList("select amount from price", Integer.class)).containsExactlyInAnyOrder(100, 2);
+		assertThat(jdbc.queryForList("select amount from price", Integer.class)).containsExactlyInAnyOrder(100, 200);
 	}
 
-	private static FutureTask<?> startWaiting(int waiters, Callable<?> work) {
+	private static FutureTask<?> startWaiting(Callable<?> work) {
 		FutureTask<?> task = new FutureTask<>(work);
 		new Thread(task).start();
 		ClusterAdministration leader = new ClusterAdministration(NodeAddress.parseList(node.address()),
 				Awaiting.DEADLINE);
-		Awaiting.until(waiters + " wait", () -> task.isDone()
-				|| leader.connections().stream().filter(OpenConnection::waitsForLock).count() == waiters);
+		Awaiting.until("it waits",
+				() -> task.isDone() || leader.connections().stream().anyMatch(OpenConnection::waitsForLock));
 		assertThat(task).isNotDone();
 		return task;
 	}

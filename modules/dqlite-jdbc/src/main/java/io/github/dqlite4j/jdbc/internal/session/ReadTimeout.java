@@ -26,6 +26,10 @@ final class ReadTimeout {
 		return this.current.time();
 	}
 
+	boolean isFixed() {
+		return this.current.isFixed();
+	}
+
 	/**
 	 * A pool sets its own time while it validates a connection, and then the one that it
 	 * has read before. That must bring back the default.

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.internal.BlockedWriters;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -76,6 +77,14 @@ public final class Timeouts {
 	 */
 	public Duration busy() {
 		return Objects.requireNonNullElse(lock(), this.busy);
+	}
+
+	/**
+	 * Return whether a wait for other writers lasts while they work. It does unless the
+	 * application has set a limit for it, or for any response.
+	 */
+	public boolean followProgress() {
+		return lock() == null && this.busy.equals(BlockedWriters.DEFAULT_TIMEOUT) && !this.read.isFixed();
 	}
 
 	public void setBusy(Duration time) {

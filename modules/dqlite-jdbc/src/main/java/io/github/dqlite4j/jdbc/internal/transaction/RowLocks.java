@@ -200,7 +200,7 @@ public final class RowLocks {
 			Session open = member.rowLocks().makeWay(deadline) ? member.rowLocks().session : null;
 			innermost = (open != null) ? open.id() : innermost;
 		}
-		return new LockMode(LockMode.Kind.BRIEF, Duration.ZERO, innermost);
+		return new LockMode(LockMode.Kind.BRIEF, Duration.ZERO, innermost, this.sessions.timeouts().followProgress());
 	}
 
 	/**
@@ -278,8 +278,12 @@ public final class RowLocks {
 	}
 
 	LockMode mode() {
-		return this.parkable ? new LockMode(this.needsWhole ? LockMode.Kind.EXCLUSIVE : LockMode.Kind.ROWS,
-				this.sessions.timeouts().busy(), this.outerSession) : LockMode.WHOLE;
+		boolean followsProgress = this.sessions.timeouts().followProgress();
+		if (!this.parkable) {
+			return new LockMode(LockMode.Kind.WHOLE, Duration.ZERO, 0, followsProgress && areOffered());
+		}
+		return new LockMode(this.needsWhole ? LockMode.Kind.EXCLUSIVE : LockMode.Kind.ROWS,
+				this.sessions.timeouts().busy(), this.outerSession, followsProgress);
 	}
 
 }

@@ -117,7 +117,7 @@ final class LogPruner implements AutoCloseable {
 		try (Session session = this.cluster.openSession(deadline())) {
 			if (this.cluster.options().rowLocks()) {
 				// a wait for the whole lock would hold back every new writer
-				session.lockAs(new LockMode(LockMode.Kind.ROWS, Duration.ZERO, 0), deadline());
+				session.lockAs(new LockMode(LockMode.Kind.ROWS, Duration.ZERO, 0, false), deadline());
 			}
 			if (empty) {
 				session.execute(EventTable.CREATE, Parameters.NONE, deadline());

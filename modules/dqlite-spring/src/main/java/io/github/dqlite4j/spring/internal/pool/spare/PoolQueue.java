@@ -28,7 +28,7 @@ public final class PoolQueue implements AutoCloseable {
 	 * The default busy timeout. A holder blocks the others if a pool full of such writers
 	 * would need all of it: with ten connections, after half a second.
 	 */
-	private static final Duration ALL_TURNS = Duration.ofSeconds(5);
+	private static final Duration ALL_TURNS = BlockedWriters.DEFAULT_TIMEOUT;
 
 	/**
 	 * For how long a report holds. The next one may be late.

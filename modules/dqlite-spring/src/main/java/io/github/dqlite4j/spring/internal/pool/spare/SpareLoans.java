@@ -7,6 +7,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
+import io.github.dqlite4j.client.internal.BlockedWriters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +64,7 @@ public final class SpareLoans {
 	public int size(Part part) {
 		return switch (part) {
 			case SHARED -> (int) Math.min(2L * this.poolSize, Integer.MAX_VALUE);
-			case OVERFLOW -> (int) Math.min(3L * this.poolSize, Integer.MAX_VALUE);
+			case OVERFLOW -> (int) Math.min(3L * this.poolSize + BlockedWriters.MOST_PATIENT, Integer.MAX_VALUE);
 			case RESERVE, WRITER -> Math.max(this.poolSize, LEAST_DEPTH);
 		};
 	}
