@@ -33,6 +33,9 @@ public record TableSize(long rows, Map<String, Long> rowsPerValue) {
 		return (rows > 0) ? new TableSize(rows, rowsPerValue) : null;
 	}
 
+	/**
+	 * Return whether an index on a column was measured.
+	 */
 	public boolean hasFigure(Table.Column column) {
 		return this.rowsPerValue.containsKey(column.name().toLowerCase(Locale.ROOT));
 	}
