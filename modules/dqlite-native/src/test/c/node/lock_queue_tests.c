@@ -175,6 +175,29 @@ NODE_TEST(new_writer_gives_young_transactions_a_moment_to_end)
 	expect_table("1a 2xw 3 4");
 }
 
+/* Otherwise a full queue would keep the whole lock from everybody. */
+NODE_TEST(writer_that_has_waited_for_its_turn_gives_them_that_moment_too)
+{
+	struct session *holder = session(WHOLE_LOCK);
+	struct session *young = session(ROW_LOCKS);
+	struct session *whole = session(WHOLE_LOCK);
+	struct session *later = session(ROW_LOCKS);
+	run(holder, "BEGIN;" APPEND(h, "1"));
+	run(young, "BEGIN");
+	send_queued(young, APPEND(y, "1"));
+	send_queued(whole, APPEND(w, "1"));
+	send_queued(later, APPEND(x, "2"));
+	outlast_a_moment();
+	const uint64_t start = now_milliseconds();
+	run(holder, "COMMIT");
+	succeeds(young);
+	succeeds(later);
+	assert(now_milliseconds() - start >= MOMENT_MILLISECONDS);
+	run(young, "COMMIT");
+	succeeds(whole);
+	expect_table("1hyw 2x 3 4");
+}
+
 NODE_TEST(usually_long_transaction_passes_while_an_earlier_one_is_in_the_way)
 {
 	struct session *whole = session(WHOLE_LOCK);

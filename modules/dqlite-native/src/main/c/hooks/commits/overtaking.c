@@ -53,6 +53,5 @@ static bool is_usually_long(const struct leader *leader)
 
 bool overtaking_is_allowed(const struct leader *leader, enum obstacle obstacle)
 {
-	const bool has_waited = obstacle != ALL_ARE_YOUNG || !is_within(MOMENT_MILLISECONDS, leader->parking.arrived_ns);
-	return obstacle == LONG_ONE_CAME_FIRST || (has_waited && !is_usually_long(leader));
+	return obstacle == LONG_ONE_CAME_FIRST || (obstacle == LONG_ONE_HAS_OVERTAKEN && !is_usually_long(leader));
 }

@@ -6,7 +6,7 @@
  * If none did, one long transaction would stop all writers. If all did, that statement would never find the database free.
  *
  *   the open transactions                        a new one that is usually short   one that is usually long
- *   are all younger than a moment                waits for at most a moment        waits
+ *   are all younger than a moment                waits until they end or are long  waits
  *   include long ones, which have all overtaken  begins                            waits
  *   include a long one that came first           begins                            begins
  *

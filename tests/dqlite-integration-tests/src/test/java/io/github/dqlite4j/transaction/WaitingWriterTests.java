@@ -50,10 +50,10 @@ class WaitingWriterTests {
 			serializable.waitsIn(() -> insertAndCommit(serializable.connection));
 			locking.runs("set lock_timeout = '5s'").waitsIn(INSERT);
 			busy.waitsIn(INSERT);
-			while (!busy.hasAnswer() || !locking.hasAnswer()) {
+			Awaiting.until("the chosen timeouts have passed", () -> {
 				holder.runs("insert into other values (1)");
-				Thread.sleep(100);
-			}
+				return busy.hasAnswer() && locking.hasAnswer();
+			});
 			assertThat(busy.answer()).startsWith("40001");
 			assertThat(locking.answer()).startsWith("55P03");
 			holder.runs("commit");
@@ -102,7 +102,7 @@ class WaitingWriterTests {
 				connection.setAutoCommit(false);
 				while (!isOver.get()) {
 					Sql.execute(connection, pause.isZero() ? INSERT : "insert into job values (1)");
-					Thread.sleep(pause);
+					Awaiting.holdsWithin(pause, isOver::get);
 					connection.commit();
 					commits.incrementAndGet();
 				}

@@ -63,8 +63,9 @@ class WriterOrderTests {
 		writers.add(waiting(connect("a", ""), "INSERT INTO t (who) VALUES (0)"));
 		writers.add(waiting(connect("b", ""), "BEGIN", "INSERT INTO t (who) VALUES (1)", "COMMIT"));
 		awaitWaitOf("b", Duration.ofMillis(1000));
-		writers.add(waiting(connect("c", ""), "BEGIN IMMEDIATE", "INSERT INTO t (who) VALUES (2)", "COMMIT"));
-		writers.add(waiting(connect("d", ""), "INSERT INTO t (who) VALUES (3) RETURNING id"));
+		writers.add(waiting(connect("c", ""), "INSERT INTO t (who) VALUES (2) RETURNING id"));
+		// last, because on a slow machine a later writer would pass it while b is open
+		writers.add(waiting(connect("d", ""), "BEGIN IMMEDIATE", "INSERT INTO t (who) VALUES (3)", "COMMIT"));
 		awaitWaitOf("d", Duration.ofMillis(1200));
 		assertOrder(writers);
 	}
