@@ -633,10 +633,14 @@ NODE_TEST(patient_writers_outlast_a_holder_that_works)
 	struct session *whole = patient(session(WHOLE_LOCK), LONG_WAIT);
 	struct session *of_row = patient(transaction(APPEND(b, "2")), LONG_WAIT);
 	struct session *limited = session(ROW_LOCKS);
-	set_wait(limited, LONG_WAIT + 10 * SHORT_WAIT);
+	set_wait(limited, SHORT_WAIT);
 	send_blocked(of_row, APPEND(b, "1") "; COMMIT", a);
 	send_sql(a, ENDLESS_QUERY);
-	await_state(a, "running");
+	/* The query is compiled before it gets the lock. */
+	do {
+		send_sql(limited, "DELETE FROM t WHERE id = 0");
+	} while (take_answer(limited) == 0);
+	set_wait(limited, LONG_WAIT + 10 * SHORT_WAIT);
 	send_queued(alone, APPEND(x, "3"));
 	send_queued(whole, APPEND(w, "4"));
 	run_failing(limited, APPEND(l, "3"), SQLITE_BUSY);
