@@ -84,7 +84,14 @@ public final class Timeouts {
 	 * application has set a limit for it, or for any response.
 	 */
 	public boolean followProgress() {
-		return lock() == null && this.busy.equals(BlockedWriters.DEFAULT_TIMEOUT) && !this.read.isFixed();
+		return hasDefaultLockWait() && !this.read.isFixed();
+	}
+
+	/**
+	 * Return whether the application has set neither a lock timeout nor a busy timeout.
+	 */
+	public boolean hasDefaultLockWait() {
+		return lock() == null && this.busy.equals(BlockedWriters.DEFAULT_TIMEOUT);
 	}
 
 	public void setBusy(Duration time) {

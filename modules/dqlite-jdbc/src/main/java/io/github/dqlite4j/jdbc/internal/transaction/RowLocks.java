@@ -44,6 +44,12 @@ public final class RowLocks {
 
 	private boolean parkable;
 
+	/**
+	 * As of the first write. Telling the node of a later read timeout would take a round
+	 * trip before the commit.
+	 */
+	private boolean followsProgress;
+
 	private boolean hasFailed;
 
 	private @Nullable RowLocks outer;
@@ -173,6 +179,7 @@ public final class RowLocks {
 	 * @param isNested whether the thread has a transaction with the whole lock
 	 */
 	void choose(List<Transaction> family, boolean mayJoin, boolean isNested, Deadline deadline) {
+		this.followsProgress = this.sessions.timeouts().followProgress();
 		this.outer = null;
 		for (Transaction member : family) {
 			RowLocks other = member.rowLocks();
@@ -278,7 +285,7 @@ public final class RowLocks {
 	}
 
 	LockMode mode() {
-		boolean followsProgress = this.sessions.timeouts().followProgress();
+		boolean followsProgress = this.followsProgress && this.sessions.timeouts().hasDefaultLockWait();
 		if (!this.parkable) {
 			return new LockMode(LockMode.Kind.WHOLE, Duration.ZERO, 0, followsProgress && areOffered());
 		}
