@@ -10,6 +10,9 @@ slots=${JOBS:-$(nproc)}
 }
 # further options for each call of Maven
 properties=()
+# When SECONDS reaches this, the running jobs are stopped. Those in which no test has failed are then listed in "stopped".
+last_second= stopped=()
+declare -A names_of_groups=()
 
 # Call this after the build.
 begin_jobs() {
@@ -39,6 +42,7 @@ job() {
 			echo "$job FAILED after $((SECONDS - began)) s. $(counts "$jobs/$job.log")"
 		fi
 	) &
+	names_of_groups[$!]=$job
 }
 
 counts() {
@@ -59,13 +63,31 @@ tests() {
 }
 
 await_slot() {
-	while [ "$(jobs -pr | wc -l)" -ge "$slots" ]; do
-		wait -n || :
-	done
+	await_fewer_than "$slots"
 }
 
 await_jobs() {
-	wait
+	await_fewer_than 1
+}
+
+await_fewer_than() {
+	while [ "$(jobs -pr | wc -l)" -ge "$1" ]; do
+		if [ -n "$last_second" ] && [ $SECONDS -ge "$last_second" ]; then stop_jobs; else sleep 0.1; fi
+	done
+}
+
+stop_jobs() {
+	local group name
+	for group in $(jobs -pr); do
+		name=${names_of_groups[$group]}
+		kill -KILL -- "-$group" 2>/dev/null || :
+		# otherwise it has ended by itself just before
+		wait "$group" 2>/dev/null && continue
+		if ! grep -aqE '\[FAILED\] |<<< (FAILURE|ERROR)' "$jobs/$name.log"; then
+			rm -f "$jobs/$name.unfinished"
+			stopped+=("$name")
+		fi
+	done
 }
 
 # failures_in LOG: repeats what has failed, with its log. Tests run side by side, so that is seldom at the end.

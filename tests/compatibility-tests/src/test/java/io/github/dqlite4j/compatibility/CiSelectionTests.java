@@ -241,6 +241,31 @@ class CiSelectionTests {
 	}
 
 	@Test
+	void jobThatRunsTooLongIsStoppedAndStaysDue() throws Exception {
+		assertThat(run(endlessTutorial("all is well")))
+			.anyMatch((line) -> line.endsWith("stopped after 75 minutes, with no failure so far: tutorial"))
+			.endsWith("status 0", "tutorial");
+	}
+
+	@Test
+	void stoppedJobFailsTheRunIfOneOfItsTestsHasFailed() throws Exception {
+		assertThat(run(endlessTutorial("[FAILED] wrong row"))).contains("[FAILED] wrong row")
+			.endsWith("status 1", "tutorial");
+	}
+
+	/**
+	 * The job prints a line, and then lets the clock of the run jump to its end.
+	 */
+	private static String endlessTutorial(String line) {
+		return """
+				write build/tutorial-check.sh 'echo "%s"; kill -USR1 $RUN; sleep 200'
+				echo 'export RUN=$$; unset BASH_ENV; trap SECONDS=4500 USR1' >../clock.sh
+				BASH_ENV=../clock.sh bash .ci/run && echo status 0 || echo status $?
+				list
+				""".formatted(line);
+	}
+
+	@Test
 	void runWithOtherPropertiesIsNotRemembered() throws Exception {
 		assertThat(run("write docs/tutorial.md; bash .ci/run --all -Dseed=2 >../seeded.log 2>&1; list"))
 			.containsExactly("tutorial");
