@@ -27,7 +27,7 @@ change 'src/leader.c', qr/\tleader->db->leaders--;\n\K/, "\tparking_close(leader
 
 # Who gets the lock. A parked transaction needs it for each statement.
 change 'src/leader.c', qr/(?=\t\t\tif \(sqlite3_stmt_readonly\(req->stmt\)\) \{)/, "\t\t\tlock_queue_arrive(req);\n";
-change 'src/leader.c', 'if (sqlite3_stmt_readonly(req->stmt))', 'if (sqlite3_stmt_readonly(req->stmt) && !leader->parking.is_open)';
+change 'src/leader.c', 'if (sqlite3_stmt_readonly(req->stmt))', 'if (sqlite3_stmt_readonly(req->stmt) && !parking_needs_lock(leader))';
 change 'src/leader.c', 'if (reservation_is_lost(leader))', 'if (reservation_is_lost(leader) || lock_queue_refuses(req))';
 change 'src/leader.c', 'reservation_admits(leader))', 'reservation_admits(leader) && lock_queue_admits(req))';
 change 'src/leader.c', 'client_lock_wait(leader)', 'lock_queue_timeout(req)';
@@ -42,10 +42,16 @@ change 'src/leader.c', qr/\tS\(RUNNING, +\K(?=A\(WAITING_APPLY\))/, 'A(PREPARED)
 change 'src/leader.c', qr/\t\t\tsm_move\(&req->sm, EXEC_RUNNING\);\n\K/, "\t\t\tparking_before_run(req);\n";
 change 'src/leader.c', qr/(?=\t\t\treq->failure = req->status;\n\t\t\tswitch)/,
 	"\t\t\tif (parking_repeats(req)) {\n\t\t\t\tsm_move(&req->sm, EXEC_PREPARED);\n\t\t\t\tcontinue;\n\t\t\t}\n";
-change 'src/gateway.c', qr/(?=\t\t\/\* If the statement is still running, do not resume the)/, "\t\texec->leader->parking.has_sent_rows = true;\n";
+change 'src/gateway.c', qr/(?=\t\t\/\* If the statement is still running, do not resume the)/, <<'C';
+		if (private_query_replaces_rows(exec->leader)) {
+			return leader_exec_resume(exec);
+		}
+		exec->leader->parking.has_sent_rows = true;
+C
 
 # The temporary tables of a parked transaction stay in their transaction.
 change 'src/leader.c', qr/\t\t\t\tif \(\K(?=sqlite3_txn_state\(leader->conn, NULL\) != SQLITE_TXN_WRITE\) \{)/, 'leader->parking.rows.is_parked || ';
 change 'src/leader.c', qr/POST\(\K(?=sqlite3_txn_state)/, 'leader->parking.rows.is_parked || ';
-change 'src/gateway.c', qr/\tif \(reservation_report\(g, req, raft_rc\) \|\| \K/, 'lock_queue_report(g, req, raft_rc) || ';
+include 'src/gateway.c', 'hooks/commits/lock_reports.h';
+change 'src/gateway.c', qr/\tif \(reservation_report\(g, req, raft_rc\) \|\| \K/, 'lock_reports_answer(g, req, raft_rc) || ';
 1;

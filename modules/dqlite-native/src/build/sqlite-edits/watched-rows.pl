@@ -15,6 +15,8 @@ static int rowsEndWrites(sqlite3*, int);
 static i64 rowsNewRowid(sqlite3*, BtCursor*, i64);
 static void rowsRollBackTo(Btree*, int);
 static int rowsAvoidShortcuts(sqlite3*);
+static int rowsBeginProgram(const Vdbe*);
+static int rowsArePrivate(const sqlite3*);
 static void rowsCodeRewrite(Parse*, const Table*, int);
 static void rowsSetOldRow(Parse*, int);
 static void rowsCodeKeptKey(Parse*, FKey*, const int*, int);
@@ -42,6 +44,15 @@ change 'src/pager.c', qr/^int sqlite3PagerWrite\(PgHdr \*pPg\)\{\n.*\n\K/m,
 change 'src/vdbe.c', qr/(?=  rc = sqlite3VtabBegin\(db, pVTab\);)/, "  if( (rc = rowsWriteOtherwise(db))!=SQLITE_OK ) goto abort_due_to_error;\n";
 change 'src/delete.c', qr/   && pWhere==0\n\K(?=   && !bComplex)/, "   && !rowsAvoidShortcuts(db)\n";
 change 'src/insert.c', qr/(?=  if\( pParse->pWith \|\| pSelect->pWith \)\{)/, "  if( rowsAvoidShortcuts(db) ) return 0;\n";
+
+# The tables of a program
+change 'src/vdbe.c', qr/    p->changeCntOn = 0;\n  \}\n\K(?=  if\( rc \) goto abort_due_to_error;)/,
+	"  if( db->pRowWatcher && rc==SQLITE_OK && pOp->p1==0 ) rc = rowsBeginProgram(p);\n";
+
+# Pages that are changed for one query. Without the write lock of the WAL, a rollback leaves that alone too.
+change 'src/pager.c', qr/      \K(?=rc = sqlite3WalBeginWriteTransaction\()/, 'if( !rowsArePrivate(pPager->pWatched) ) ';
+change 'src/pager.c', qr/(?=  testcase\( pPager->doNotSpill & SPILLFLAG_ROLLBACK \);)/, "  if( rowsArePrivate(pPager->pWatched) ) return SQLITE_OK;\n";
+change 'src/wal.c', qr/  if\( \KALWAYS\(pWal->writeLock\)/, 'pWal->writeLock';
 
 # A unique key that exists already. Only checks of constraints, and rows that are about to change, are sought with a writing cursor.
 change 'src/vdbe.c', qr/(?=    if\( pOp->opcode==OP_IfNoHope \)\{)/,

@@ -7,11 +7,13 @@
 struct watched_tree {
 	struct watched_tree *next;
 	Pgno root;
+	const Table *table;
 	bool is_appended;
 	Index *index;           /* NULL for a table with rowids */
 	KeyInfo *order;         /* of the index */
 	UnpackedRecord *values; /* room for those of one entry */
 	BtCursor *cursor;       /* while changes are put back, or NULL */
+	bool is_left_out;       /* of that */
 };
 
 /* They are valid for as long as a prepared statement would be. */
@@ -115,15 +117,19 @@ const char *btree_rows_table(sqlite3 *db, uint32_t root)
 	return table != NULL ? table->zName : NULL;
 }
 
+static bool rowsIsAppended(const struct row_watcher *watcher, const Table *table)
+{
+	return table->iPKey < 0 && table->pIndex == NULL && watcher->appended_table != NULL && sqlite3StrICmp(table->zName, watcher->appended_table) == 0;
+}
+
 static bool rowsDescribe(sqlite3 *db, struct watched_tree *tree)
 {
-	const char *appended = db->pRowWatcher->appended_table;
 	Index *index;
-	const Table *table = rowsFindTable(db, tree->root, &index);
+	const Table *table = tree->table = rowsFindTable(db, tree->root, &index);
 	if (table == NULL || index != NULL) {
 		return table != NULL && rowsDescribeIndex(db, tree, index);
 	}
-	tree->is_appended = appended != NULL && sqlite3StrICmp(table->zName, appended) == 0 && table->iPKey < 0 && table->pIndex == NULL;
+	tree->is_appended = rowsIsAppended(db->pRowWatcher, table);
 	return true;
 }
 

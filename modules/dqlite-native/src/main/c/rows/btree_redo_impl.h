@@ -33,6 +33,31 @@ void btree_rows_drop_pages(sqlite3 *db)
 	sqlite3BtreeRollback(db->aDb[0].pBt, SQLITE_OK, 0);
 }
 
+static int rowsArePrivate(const sqlite3 *db)
+{
+	return db != NULL && db->pRowWatcher->private.query != NULL;
+}
+
+static i64 rowsCachedPages(sqlite3 *db)
+{
+	return sqlite3PcachePagecount(sqlite3BtreePager(db->aDb[0].pBt)->pPCache);
+}
+
+void btree_rows_begin_private(sqlite3_stmt *query, size_t most_bytes)
+{
+	sqlite3 *db = sqlite3_db_handle(query);
+	db->pRowWatcher->private.query = query;
+	db->pRowWatcher->private.most_pages = rowsCachedPages(db) + (i64)(most_bytes / (size_t)sqlite3BtreeGetPageSize(db->aDb[0].pBt));
+}
+
+void btree_rows_end_private(sqlite3 *db)
+{
+	if (rowsArePrivate(db)) {
+		btree_rows_drop_pages(db);
+		db->pRowWatcher->private.query = NULL;
+	}
+}
+
 int btree_rows_begin_redo(sqlite3 *db)
 {
 	/* SQLite would open all savepoints at once, before the changes that they follow. */
@@ -48,7 +73,7 @@ int btree_rows_begin_redo(sqlite3 *db)
 
 int btree_rows_redo_savepoints(sqlite3 *db, int count)
 {
-	return sqlite3PagerOpenSavepoint(sqlite3BtreePager(db->aDb[0].pBt), count);
+	return rowsArePrivate(db) ? SQLITE_OK : sqlite3PagerOpenSavepoint(sqlite3BtreePager(db->aDb[0].pBt), count);
 }
 
 /* The search comes first, so that the trace can tell a new row from a changed one. */
@@ -141,6 +166,12 @@ int btree_rows_redo(sqlite3 *db, const struct row_change *change, const void *da
 	if (tree == NULL || change->is_index != (tree->index != NULL)) {
 		return SQLITE_ABORT;
 	}
+	if (rowsArePrivate(db)) {
+		tree->is_left_out = tree->is_left_out || (tree->cursor == NULL && !rowsMayRead((const Vdbe *)db->pRowWatcher->private.query, tree->table));
+		if (tree->is_left_out || rowsCachedPages(db) > db->pRowWatcher->private.most_pages) {
+			return tree->is_left_out ? SQLITE_OK : SQLITE_FULL;
+		}
+	}
 	const int rc = tree->cursor == NULL ? rowsOpenCursor(db, tree) : SQLITE_OK;
 	if (rc != SQLITE_OK || change->is_index) {
 		return rc != SQLITE_OK ? rc : rowsRedoEntry(tree, change, data);
@@ -162,6 +193,7 @@ int btree_rows_end_redo(sqlite3 *db, int rv)
 	struct watched_trees *trees = db->pRowWatcher->trees;
 	for (int i = 0; trees != NULL && i < ArraySize(trees->buckets); i++) {
 		for (struct watched_tree *tree = trees->buckets[i]; tree != NULL; tree = tree->next) {
+			tree->is_left_out = false;
 			if (tree->cursor != NULL) {
 				sqlite3BtreeCloseCursor(tree->cursor);
 				sqlite3_free(tree->cursor);

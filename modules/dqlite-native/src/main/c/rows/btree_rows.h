@@ -9,6 +9,7 @@
  */
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 struct sqlite3;
@@ -47,6 +48,7 @@ struct row_change {
 	/* For the watcher */
 	bool is_update; /* An UPDATE is rewriting its row. */
 	bool is_kept;   /* It is a removal, and that same row has put the key back. */
+	bool is_outdated; /* Its record is about to be emptied. */
 };
 
 /* Each level includes those before it. */
@@ -55,11 +57,14 @@ enum watch_level { WATCH_NOTHING, WATCH_COUNTERS, WATCH_KEYS, WATCH_CHANGES };
 /* The functions that return a code come before the change. Anything but SQLITE_OK fails the statement. */
 struct row_watcher {
 	enum watch_level level;
+	bool guards_tables; /* It also wants to know the tables that a program only reads, at any level. */
 	uint64_t seed; /* of the keys */
 	const char *appended_table;
 
 	/* The record ends with `zeros` bytes that `data` lacks. */
 	int (*changes)(struct row_watcher *watcher, const struct row_change *change, const void *data, uint32_t zeros);
+	/* Before a program does anything: for each table that it may write, by the root of its rows */
+	int (*uses_table)(struct row_watcher *watcher, uint32_t table, bool writes);
 	/* Around the changes by which an UPDATE removes the old keys of one row, and puts the new ones */
 	void (*rewrites_row)(struct row_watcher *watcher, bool begins);
 	/* Whether `changes` would refuse it */
@@ -81,6 +86,10 @@ struct row_watcher {
 	int old_row;        /* while the keys of an UPDATE are compiled: its registers, or 0 */
 	int kept_key;       /* the register that says whether it leaves the present foreign key as it is, or 0 */
 	struct watched_trees *trees;
+	struct {
+		struct sqlite3_stmt *query; /* or NULL */
+		int64_t most_pages;         /* in the cache */
+	} private;
 };
 
 /* What a statement changes in its connection, besides pages */
@@ -125,6 +134,12 @@ bool btree_rows_is_idle(struct sqlite3 *db);
 /* Whether a statement is a ROLLBACK of the whole transaction */
 bool btree_rows_is_rollback(struct sqlite3_stmt *stmt);
 
+/* Whether a statement begins to write the main database, which fails on an outdated snapshot */
+bool btree_rows_writes_main(struct sqlite3_stmt *stmt);
+
+/* Whether a statement is in the middle of a query that neither writes nor locks, and whose tables are known if they are guarded */
+bool btree_rows_runs_plain_query(struct sqlite3_stmt *stmt);
+
 struct connection_counts btree_rows_counts(struct sqlite3 *db);
 void btree_rows_set_counts(struct sqlite3 *db, const struct connection_counts *counts);
 
@@ -139,5 +154,12 @@ int btree_rows_begin_redo(struct sqlite3 *db);
 int btree_rows_redo(struct sqlite3 *db, const struct row_change *change, const void *data);
 int btree_rows_redo_savepoints(struct sqlite3 *db, int count);
 int btree_rows_end_redo(struct sqlite3 *db, int rv);
+
+/*
+ * Between these two, a redo takes no lock, and its pages never leave the cache. It leaves out the savepoints, and the tables that a query
+ * does not read. It fails with SQLITE_FULL if the cache grows by more than so many bytes. The second one drops these pages, if there are any.
+ */
+void btree_rows_begin_private(struct sqlite3_stmt *query, size_t most_bytes);
+void btree_rows_end_private(struct sqlite3 *db);
 
 #endif

@@ -8,6 +8,7 @@
 #include "btree_ids_impl.h"
 #include "btree_keys_impl.h"
 #include "btree_locks_impl.h"
+#include "btree_tables_impl.h"
 #include "btree_redo_impl.h"
 #include "btree_traces_impl.h"
 

@@ -295,9 +295,7 @@ bool btree_traces_may_meet(sqlite3_stmt *stmt, const struct trace *trace)
 		const VdbeOp *op = &program->aOp[i];
 		const bool opens = (op->opcode == OP_OpenRead || op->opcode == OP_ReopenIdx) && op->p3 == 0;
 		const bool is_outdated = op->opcode == OP_Transaction && op->p1 == 0 && op->p3 != trace->schema;
-		/* A virtual table that can't be created, such as json_each, stores nothing. */
-		const bool is_unknown = (op->opcode == OP_VOpen && op->p4.pVtab->pMod->pModule->xCreate != NULL) ||
-					(op->opcode == OP_ReadCookie && op->p3 == BTREE_DATA_VERSION);
+		const bool is_unknown = rowsOpensUnknownTables(op) || (op->opcode == OP_ReadCookie && op->p3 == BTREE_DATA_VERSION);
 		may_meet = is_unknown || is_outdated || (opens && (trace->roots & traceBit((Pgno)op->p2)) != 0);
 	}
 	return may_meet;

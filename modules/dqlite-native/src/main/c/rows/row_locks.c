@@ -19,16 +19,41 @@ void row_locks_init(struct row_locks *locks, struct row_budget *budget, const ch
 	sqlite3_randomness(sizeof locks->seed, &locks->seed);
 }
 
-bool row_writer_blocks(const struct row_writer *holder, const struct row_wait *wait)
+static bool are_strangers(const struct row_writer *first, const struct row_writer *second)
 {
-	return wait->kind == WAITS_FOR_ALL || (wait->kind == WAITS_FOR_KEY && (key_set_holds(&holder->log.keys, wait->key) & wait->holds) != 0);
+	return first->family == 0 || first->family != second->family;
 }
 
-static bool is_blocked(struct row_locks *locks, struct row_wait wait)
+static bool has_what(const struct row_writer *holder, const struct row_writer *waiter, const struct row_wait *wait)
 {
+	switch (wait->kind) {
+		case WAITS_FOR_KEY:
+			return (key_set_holds(&holder->log.keys, wait->key) & wait->holds) != 0;
+		case WAITS_FOR_GUARD:
+		case WAITS_FOR_USERS:
+			return (table_set_has(&holder->guarded, wait->root) || (wait->kind == WAITS_FOR_USERS && table_set_has(&holder->written, wait->root))) &&
+			       are_strangers(holder, waiter);
+		default:
+			return wait->kind == WAITS_FOR_ALL && !holder->is_blank;
+	}
+}
+
+bool row_writer_blocks(const struct row_writer *holder, const struct row_writer *waiter)
+{
+	return has_what(holder, waiter, &waiter->wait);
+}
+
+uint32_t row_writer_guards_against(const struct row_writer *holder, const struct row_writer *other)
+{
+	return are_strangers(holder, other) ? table_set_common(&holder->guarded, &other->written) : 0;
+}
+
+static bool is_blocked(const struct row_writer *writer, struct row_wait wait)
+{
+	struct row_locks *locks = writer->locks;
 	pthread_mutex_lock(&locks->mutex);
 	const struct row_writer *holder = locks->parked;
-	while (holder != NULL && !row_writer_blocks(holder, &wait)) {
+	while (holder != NULL && !has_what(holder, writer, &wait)) {
 		holder = holder->next;
 	}
 	pthread_mutex_unlock(&locks->mutex);
@@ -38,7 +63,7 @@ static bool is_blocked(struct row_locks *locks, struct row_wait wait)
 /* A refusal lasts, whatever SQLite makes of it. */
 static int require(struct row_writer *writer, struct row_wait wait)
 {
-	if (writer->wait.kind == WAITS_FOR_NOTHING && is_blocked(writer->locks, wait)) {
+	if (writer->wait.kind == WAITS_FOR_NOTHING && is_blocked(writer, wait)) {
 		writer->wait = wait;
 	}
 	return writer->wait.kind == WAITS_FOR_NOTHING ? SQLITE_OK : ROWS_MUST_WAIT;
@@ -78,13 +103,36 @@ static int writes_otherwise(struct row_watcher *watcher)
 	return rv;
 }
 
-/* One log gets no more than three quarters of what is left. */
-static bool fits_budget(const struct row_writer *writer, size_t more)
+static int add_table(struct row_writer *writer, struct table_set *set, struct row_wait wait)
 {
-	const size_t size = row_log_size(&writer->log) + more;
+	if (table_set_has(set, wait.root)) {
+		return SQLITE_OK;
+	}
+	const int rv = require(writer, wait);
+	return rv != SQLITE_OK || table_set_add(set, wait.root) ? rv : SQLITE_NOMEM;
+}
+
+static int uses_table(struct row_watcher *watcher, uint32_t table, bool writes)
+{
+	struct row_writer *writer = writer_of(watcher);
+	ASSERT_LOCK_RULE(1, !writer->is_parked);
+	const struct row_wait users = { .kind = watcher->level >= WATCH_KEYS && !writer->passes_users ? WAITS_FOR_USERS : WAITS_FOR_NOTHING, .root = table };
+	const int rv = watcher->guards_tables ? add_table(writer, &writer->guarded, users) : SQLITE_OK;
+	return rv == SQLITE_OK && writes ? add_table(writer, &writer->written, (struct row_wait){ .kind = WAITS_FOR_GUARD, .root = table }) : rv;
+}
+
+/* One transaction gets no more than three quarters of what is left. */
+static size_t share_of_budget(const struct row_writer *writer)
+{
 	const size_t limit = writer->locks->budget->limit;
 	const size_t used = writer->locks->budget->used;
-	return size <= SMALL_LOG || limit == 0 || (used < limit && size <= (limit - used) / 4 * 3);
+	const size_t share = limit == 0 ? SIZE_MAX : used < limit ? (limit - used) / 4 * 3 : 0;
+	return share > SMALL_LOG ? share : SMALL_LOG;
+}
+
+static bool fits_budget(const struct row_writer *writer, size_t more)
+{
+	return row_log_size(&writer->log) + more <= share_of_budget(writer);
 }
 
 static bool keep(struct row_writer *writer, const struct row_change *change, const void *data, uint32_t zeros)
@@ -136,14 +184,14 @@ static struct row_wait wait_for_children(uint64_t key, const struct row_change *
 
 static bool would_wait(struct row_watcher *watcher, const struct row_change *change)
 {
-	return is_blocked(writer_of(watcher)->locks, wait_for(change));
+	return is_blocked(writer_of(watcher), wait_for(change));
 }
 
 static bool may_remove_parent(const struct row_writer *writer, const struct row_change *change)
 {
 	return change->action == ROW_REMOVE && change->key != 0 &&
-	       (is_blocked(writer->locks, wait_for_children(change->key, change)) ||
-		(change->is_index && is_blocked(writer->locks, wait_for_children(change->parent, change))));
+	       (is_blocked(writer, wait_for_children(change->key, change)) ||
+		(change->is_index && is_blocked(writer, wait_for_children(change->parent, change))));
 }
 
 /* Who asks for a lock wants to know that its last holder is done. A write only takes its place in the order of commits. */
@@ -174,7 +222,8 @@ static int changes(struct row_watcher *watcher, const struct row_change *reporte
 	struct row_writer *writer = writer_of(watcher);
 	ASSERT_LOCK_RULE(1, !writer->is_parked);
 	struct row_change change = *reported;
-	const int rv = change.key != 0 ? require(writer, wait_for(&change)) : SQLITE_OK;
+	int rv = change.is_explicit && change.root != 0 ? uses_table(watcher, change.root, true) : SQLITE_OK;
+	rv = rv == SQLITE_OK && change.key != 0 ? require(writer, wait_for(&change)) : rv;
 	if (rv != SQLITE_OK || change.action == KEY_MEET) {
 		return rv;
 	}
@@ -279,6 +328,7 @@ int row_writer_open(struct row_writer *writer, sqlite3 *db, struct row_locks *lo
 	*writer = (struct row_writer){ .watcher = { .seed = locks->seed,
 						    .appended_table = locks->appended_table,
 						    .changes = changes,
+						    .uses_table = uses_table,
 						    .rewrites_row = rewrites_row,
 						    .would_wait = would_wait,
 						    .writes_otherwise = writes_otherwise,
@@ -301,6 +351,8 @@ int row_writer_open(struct row_writer *writer, sqlite3 *db, struct row_locks *lo
 void row_writer_close(struct row_writer *writer)
 {
 	row_writer_end(writer);
+	table_set_free(&writer->written);
+	table_set_free(&writer->guarded);
 	btree_rows_watch(writer->db, NULL);
 }
 
@@ -318,8 +370,16 @@ void row_writer_end(struct row_writer *writer)
 	writer->numbers = NULL;
 	writer->number_count = 0;
 	writer->appended_root = 0;
+	writer->family = 0;
+	writer->written.count = 0;
+	writer->guarded.count = sqlite3_get_autocommit(writer->db) ? 0 : writer->guarded.count;
 	writer->is_too_large = writer->lacks_keys = false;
 	writer->level = writer->watcher.level = WATCH_NOTHING;
+}
+
+void row_writer_guard_tables(struct row_writer *writer)
+{
+	writer->watcher.guards_tables = true;
 }
 
 int row_writer_begin_statement(struct row_writer *writer)
@@ -327,10 +387,15 @@ int row_writer_begin_statement(struct row_writer *writer)
 	ASSERT_LOCK_RULE(1, !writer->is_parked);
 	writer->wait = (struct row_wait){ 0 };
 	writer->has_company = writer->locks->parked != NULL;
+	writer->earlier_guards = writer->guarded.count;
 	writer->is_rewriting = false;
 	writer->counts = btree_rows_counts(writer->db);
 	writer->watcher.level = writer->level;
 	const bool is_ready = writer->level < WATCH_KEYS || row_log_begin_statement(&writer->log, btree_rows_savepoints(writer->db));
+	/* Waiting until it has doubled keeps the work in proportion to the changes. */
+	if (is_ready && writer->level == WATCH_CHANGES && !writer->log.has_claims && writer->log.length / 2 > writer->log.shrunk_length + SMALL_LOG) {
+		row_log_shrink(&writer->log);
+	}
 	return is_ready ? SQLITE_OK : writes_otherwise(&writer->watcher);
 }
 
@@ -351,7 +416,9 @@ void row_writer_end_statement(struct row_writer *writer)
 		pthread_mutex_unlock(&writer->locks->mutex);
 		count_parked(writer, row_log_size(&writer->log));
 	}
+	btree_rows_end_private(writer->db);
 	writer->watcher.level = WATCH_NOTHING;
+	writer->watcher.guards_tables = writer->passes_users = false;
 	writer->log.has_claims = false;
 }
 
@@ -366,6 +433,8 @@ void row_writer_undo_statement(struct row_writer *writer)
 {
 	ASSERT_LOCK_RULE(7, writer->wait.kind != WAITS_FOR_NOTHING && !writer->is_parked);
 	writer->watcher.level = WATCH_NOTHING;
+	writer->watcher.guards_tables = false;
+	writer->guarded.count = writer->earlier_guards;
 	row_log_keep_claims(&writer->log, ends_claims, writer);
 	btree_rows_set_counts(writer->db, &writer->counts);
 	if (writer->log.statement == 0) {
@@ -395,7 +464,7 @@ static void check_holds(const struct row_writer *writer)
 
 bool row_writer_park(struct row_writer *writer)
 {
-	ASSERT_LOCK_RULE(1, !writer->is_parked && writer->watcher.level == WATCH_NOTHING);
+	ASSERT_LOCK_RULE(1, !writer->is_parked && writer->watcher.level == WATCH_NOTHING && !writer->watcher.guards_tables);
 	const bool has_only_claims = writer->log.has_claims && writer->log.statement == 0;
 	if ((writer->level != WATCH_CHANGES && !has_only_claims) || !btree_rows_is_idle(writer->db) ||
 	    !row_log_begin_statement(&writer->log, btree_rows_savepoints(writer->db))) {
@@ -404,7 +473,8 @@ bool row_writer_park(struct row_writer *writer)
 	if (IS_CHECKED_BUILD) {
 		check_holds(writer);
 	}
-	writer->schema = writer->log.length > 0 ? btree_rows_schema(writer->db) : 0;
+	writer->schema = writer->log.length > 0 || writer->guarded.count > 0 ? btree_rows_schema(writer->db) : 0;
+	writer->is_blank = writer->wait.kind == WAITS_FOR_USERS && writer->log.length == 0 && writer->guarded.count == 0;
 	btree_rows_drop_pages(writer->db);
 	struct row_locks *locks = writer->locks;
 	count_parked(writer, row_log_size(&writer->log));
@@ -432,7 +502,7 @@ void row_writer_unpark(struct row_writer *writer)
 	*link = writer->next;
 	pthread_mutex_unlock(&locks->mutex);
 	count_parked(writer, 0);
-	writer->is_parked = false;
+	writer->is_parked = writer->is_blank = false;
 	/* Compiling a statement may have left a snapshot. */
 	btree_rows_drop_pages(writer->db);
 }
@@ -442,9 +512,9 @@ struct key_set *row_writer_keys(struct row_writer *writer)
 	return writer->level >= WATCH_KEYS && !writer->lacks_keys ? &writer->log.keys : NULL;
 }
 
-int row_writer_put_back(struct row_writer *writer)
+static int redo(struct row_writer *writer)
 {
-	ASSERT_LOCK_RULE(1, !writer->is_parked && sqlite3_txn_state(writer->db, "main") != SQLITE_TXN_WRITE);
+	ASSERT_LOCK_RULE(1, sqlite3_txn_state(writer->db, "main") != SQLITE_TXN_WRITE);
 	const enum watch_level level = writer->watcher.level;
 	writer->watcher.level = WATCH_NOTHING;
 	int rv = btree_rows_begin_redo(writer->db);
@@ -454,4 +524,18 @@ int row_writer_put_back(struct row_writer *writer)
 	rv = btree_rows_end_redo(writer->db, rv == SQLITE_OK ? row_log_redo(&writer->log, writer->db) : rv);
 	writer->watcher.level = level;
 	return rv;
+}
+
+int row_writer_put_back(struct row_writer *writer)
+{
+	ASSERT_LOCK_RULE(1, !writer->is_parked);
+	ASSERT_LOCK_RULE(11, writer->watcher.private.query == NULL);
+	return redo(writer);
+}
+
+int row_writer_put_back_for(struct row_writer *writer, sqlite3_stmt *query)
+{
+	ASSERT_LOCK_RULE(11, writer->is_parked && sqlite3_stmt_readonly(query) && !sqlite3_get_autocommit(writer->db));
+	btree_rows_begin_private(query, share_of_budget(writer));
+	return redo(writer);
 }

@@ -9,6 +9,9 @@
  * rows that it has got, as claims, or a statement that needs many rows would never find them all free. For that, even a statement outside
  * a transaction is parked. A write that can't be logged while anybody is parked is undone too, and keeps nothing.
  *
+ * A transaction may also guard each table that it uses. Then nobody else commits a change of such a table before it ends, so all that it
+ * has read is still true at its own commit. Others can't begin to write the table, and those who have written it can only roll back.
+ *
  * A commit that is still pending keeps its keys as well (traces.h). They refuse no statement, but make it depend on that commit.
  *
  * One thread calls these functions, except that any may put a transaction back and run its statement. rules.h has the rules.
@@ -18,6 +21,7 @@
 #include <stdatomic.h>
 
 #include "row_log.h"
+#include "table_set.h"
 #include "traces.h"
 
 /* Of all databases of a node */
@@ -38,10 +42,16 @@ struct row_locks {
 
 /* Why a statement was refused */
 struct row_wait {
-	enum { WAITS_FOR_NOTHING, WAITS_FOR_KEY, WAITS_FOR_ALL } kind;
+	enum {
+		WAITS_FOR_NOTHING,
+		WAITS_FOR_KEY,
+		WAITS_FOR_ALL,
+		WAITS_FOR_GUARD, /* of a table that it would write */
+		WAITS_FOR_USERS, /* who have written or guard a table that it would guard. That only spares it a conflict with them */
+	} kind;
 	uint64_t key;
 	unsigned holds; /* that are in its way */
-	uint32_t root;  /* of the key's b-tree, or 0 for an advisory lock */
+	uint32_t root;  /* of the table or the key's b-tree, or 0 for an advisory lock */
 };
 
 struct tree_number {
@@ -59,7 +69,9 @@ struct row_writer {
 
 	/* Of its transaction */
 	enum watch_level level;
+	uint64_t family; /* which it shares with its outer and inner ones, or 0. Their tables don't keep each other waiting */
 	bool is_parked;
+	bool is_blank;     /* It is parked while it waits to guard its first table. It has nothing, so another one can have the whole database. */
 	bool is_too_large; /* for its share of the budget */
 	bool lacks_keys;   /* With WATCH_KEYS, it has had no room for some. */
 	size_t parked_size;
@@ -68,10 +80,14 @@ struct row_writer {
 	struct row_log log;
 	struct tree_number *numbers; /* the highest rowid in each table, and the value that it has given to each counter */
 	size_t number_count;
+	struct table_set written; /* or locked in. A rollback to a savepoint leaves both sets as they are */
+	struct table_set guarded; /* also before its first write */
 
 	/* Of its statement */
 	struct row_wait wait;
 	struct connection_counts counts;
+	uint32_t earlier_guards;
+	bool passes_users;     /* of the tables that it guards, because one of them waits for it */
 	bool has_company;      /* Others were parked when it began. */
 	bool is_rewriting;     /* a row, for an UPDATE */
 	uint32_t rewrite_from; /* the place in the log where that began */
@@ -89,8 +105,11 @@ void row_writer_close(struct row_writer *writer);
  */
 void row_writer_begin(struct row_writer *writer, enum watch_level level);
 
-/* Forgets the transaction, and releases its keys. */
+/* Forgets what the transaction has written, and releases its keys. One that goes on reading keeps its guards. */
 void row_writer_end(struct row_writer *writer);
+
+/* Lets the next statement guard its tables. One without the write lock needs a snapshot that lasts until the transaction has that. */
+void row_writer_guard_tables(struct row_writer *writer);
 
 /* Around each statement of the transaction. Returns ROWS_MUST_WAIT if it can't even begin. */
 int row_writer_begin_statement(struct row_writer *writer);
@@ -111,10 +130,19 @@ void row_writer_unpark(struct row_writer *writer);
 /* Returns a code of SQLite. After a failure, the transaction must be rolled back. */
 int row_writer_put_back(struct row_writer *writer);
 
+/*
+ * The same for a query of a parked transaction, without the write lock. Its pages are dropped when the statement ends. After a failure,
+ * as if they take too much memory, the transaction is as it was.
+ */
+int row_writer_put_back_for(struct row_writer *writer, struct sqlite3_stmt *query);
+
 /* The keys of a transaction that has just committed, or NULL if it has held the whole database, or more keys than it could note */
 struct key_set *row_writer_keys(struct row_writer *writer);
 
-/* Whether a transaction that runs no statement holds what another one waits for. */
-bool row_writer_blocks(const struct row_writer *holder, const struct row_wait *wait);
+/* Whether a transaction that is parked or idle holds what the statement of another one was refused for. */
+bool row_writer_blocks(const struct row_writer *holder, const struct row_writer *waiter);
+
+/* Returns a table that such a transaction guards, and that another one has written, or 0. */
+uint32_t row_writer_guards_against(const struct row_writer *holder, const struct row_writer *other);
 
 #endif

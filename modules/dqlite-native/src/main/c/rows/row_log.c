@@ -163,6 +163,65 @@ void row_log_keep_claims(struct row_log *log, bool (*ends)(const void *context, 
 	log->has_claims = log->length > log->statement;
 }
 
+/* Marks those between two places. The set maps the key of a row to the place behind the start of its last record. */
+static void find_outdated_records(struct row_log *log, uint32_t place, uint32_t end)
+{
+	struct key_set records = { 0 };
+	for (; place < end; place += (uint32_t)span_of(change_at(log, place))) {
+		const struct row_change *change = change_at(log, place);
+		const bool changes_row = change->action <= ROW_REMOVE && !change->is_index;
+		struct held_key *last = !changes_row ? NULL : change->size > ALIGNMENT ? key_set_add(&records, change->key) : key_set_find(&records, change->key);
+		struct row_change *earlier = last != NULL && last->since[0] != 0 ? change_at(log, last->since[0] - 1) : NULL;
+		if (earlier != NULL && earlier->root == change->root && earlier->rowid == change->rowid) {
+			earlier->is_outdated = true;
+		}
+		if (last != NULL) {
+			last->since[0] = change->size > ALIGNMENT ? place + 1 : 0;
+		}
+	}
+	key_set_clear(&records);
+}
+
+static void move_holds(struct row_log *log, uint64_t key, uint32_t from, uint32_t to)
+{
+	struct held_key *held = key != 0 ? key_set_find(&log->keys, key) : NULL;
+	for (int hold = 0; held != NULL && hold < KEY_HOLDS; hold++) {
+		held->since[hold] = held->since[hold] == from ? to : held->since[hold];
+	}
+}
+
+/* Moves the change at a place to an earlier one. An outdated row is still put back, without columns, because a removal must find it. */
+static void move_change(struct row_log *log, uint32_t *from, uint32_t *to)
+{
+	static const char no_columns[] = { 1 };
+	struct row_change change = *change_at(log, *from);
+	const void *record = change.is_outdated ? (const void *)no_columns : change_at(log, *from) + 1;
+	*from += (uint32_t)span_of(&change);
+	change.size = change.is_outdated ? sizeof no_columns : change.size;
+	change.is_outdated = false;
+	memmove(change_at(log, *to) + 1, record, change.size);
+	*change_at(log, *to) = change;
+	*to += (uint32_t)span_of(&change);
+	move_holds(log, change.key, *from, *to);
+	move_holds(log, change.is_index ? change.parent : 0, *from, *to);
+}
+
+void row_log_shrink(struct row_log *log)
+{
+	ASSERT_LOCK_RULE(4, !log->has_claims && log->statement == log->length);
+	uint32_t from = 0;
+	uint32_t to = 0;
+	for (int savepoint = 0; savepoint <= log->savepoint_count; savepoint++) {
+		uint32_t *end = savepoint < log->savepoint_count ? &log->savepoints[savepoint] : &log->statement;
+		find_outdated_records(log, from, *end);
+		while (from < *end) {
+			move_change(log, &from, &to);
+		}
+		*end = to;
+	}
+	log->length = log->shrunk_length = to;
+}
+
 int row_log_redo(const struct row_log *log, sqlite3 *db)
 {
 	int rv = SQLITE_OK;

@@ -15,6 +15,7 @@ struct row_log {
 	char *changes;
 	uint32_t length;
 	size_t capacity;
+	uint32_t shrunk_length; /* that it had after it was last shrunk */
 	uint32_t statement; /* the place of the current one */
 	bool has_claims;    /* That one was undone, and begins anew behind the keys that it keeps. */
 	uint32_t *savepoints;
@@ -44,6 +45,12 @@ void row_log_roll_back_to(struct row_log *log, int savepoint);
  * which they run, and mostly after all others. So the writer for which the statement waits may still need them.
  */
 void row_log_keep_claims(struct row_log *log, bool (*ends)(const void *context, const struct row_change *change), const void *context);
+
+/*
+ * Between two statements, empties the record of each row that was changed again before the next savepoint. No rollback can return to it.
+ * If memory is short, some stay.
+ */
+void row_log_shrink(struct row_log *log);
 
 /* Puts the changes and savepoints back, between btree_rows_begin_redo and its end. */
 int row_log_redo(const struct row_log *log, struct sqlite3 *db);

@@ -7,9 +7,11 @@
 #include <unistd.h>
 
 #include "sessions.h"
+#include "single_node.h"
 
 #define SHARE_ROW(id) "SELECT dqlite_lock_row('SHARE', '', 't', " id ")"
-#define ENDLESS_QUERY "SELECT count(*) FROM (WITH RECURSIVE n (i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n) SELECT i FROM n)"
+/* It keeps the write lock, because it locks. */
+#define ENDLESS_QUERY "SELECT dqlite_lock_key('KEY SHARE', '', count(*)) FROM (WITH RECURSIVE n (i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n) SELECT i FROM n)"
 #define ADVISORY_LOCK "SELECT dqlite_lock_key('UPDATE', '', 7)"
 
 /* In milliseconds. A statement that waits for its turn has a timer of one second, which the long wait must outlast. */
@@ -637,7 +639,9 @@ NODE_TEST(patient_writers_outlast_a_holder_that_works)
 	send_blocked(of_row, APPEND(b, "1") "; COMMIT", a);
 	send_sql(a, ENDLESS_QUERY);
 	/* The query is compiled before it gets the lock. */
+	const uint64_t deadline = now_milliseconds() + PATIENCE_MILLISECONDS;
 	do {
+		assert(now_milliseconds() < deadline);
 		send_sql(limited, "DELETE FROM t WHERE id = 0");
 	} while (take_answer(limited) == 0);
 	set_wait(limited, LONG_WAIT + 10 * SHORT_WAIT);

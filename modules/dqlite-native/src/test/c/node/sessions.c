@@ -17,7 +17,7 @@
 enum { MOST_SESSIONS = 16, MOST_COLUMNS = 16, VALUE_SIZE = 256 };
 
 /* In the list of connections */
-enum { CLIENT_COLUMN = 1, STATE_COLUMN = 5, WAITERS_COLUMN = 10 };
+enum { CLIENT_COLUMN = 1, STATE_COLUMN = 5, LOCK_COLUMN = 7, WAITERS_COLUMN = 10 };
 
 static struct single_node node;
 static struct session sessions[MOST_SESSIONS];
@@ -342,6 +342,11 @@ void await_state(const struct session *session, const char *state)
 	await_listed(session, STATE_COLUMN, state, strncmp(state, "waiting", 7) == 0 ? session : NULL);
 }
 
+void await_lock(const struct session *session, const char *lock)
+{
+	await_listed(session, LOCK_COLUMN, lock, NULL);
+}
+
 void await_waiters(const struct session *holder, unsigned count, const struct session *waiter)
 {
 	char text[16];
@@ -395,6 +400,7 @@ bool is_locked(int id)
 
 void send_unread_query(struct session *session)
 {
-	send_sql(session, "SELECT * FROM (WITH RECURSIVE n (i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n LIMIT 2000) SELECT hex(zeroblob(2000)) FROM n)");
+	send_sql(session, "SELECT * FROM (WITH RECURSIVE n (i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n LIMIT 2000) SELECT hex(zeroblob(2000)) FROM n)"
+			  " WHERE dqlite_lock_key('KEY SHARE', '', 0)");
 	await_state(session, "sending");
 }

@@ -87,6 +87,7 @@ void expect_message(const struct session *session, const char *part);
 
 /* These ask the list of connections until it says so. They fail if the session that is to wait gets an answer. */
 void await_state(const struct session *session, const char *state);
+void await_lock(const struct session *session, const char *lock);
 void await_waiters(const struct session *holder, unsigned count, const struct session *waiter);
 
 /* Sends a statement, and returns when the node counts it among the waiters of the holder. */
@@ -105,7 +106,7 @@ void send_queued(struct session *session, const char *sql);
 void take_turn(void);
 bool is_locked(int id);
 
-/* Keeps an open transaction in the middle of a statement, and so with the write lock, until the test takes the answer. */
+/* Keeps an open transaction in the middle of a query that locks, and so with the write lock, until the test takes the answer. */
 void send_unread_query(struct session *session);
 
 uint64_t now_milliseconds(void);

@@ -111,6 +111,9 @@ static int step_with_row_locks(struct client *client, sqlite3_stmt *stmt)
 	if (writer->level == WATCH_NOTHING) {
 		row_writer_begin(writer, sqlite3_get_autocommit(client->db) ? WATCH_KEYS : WATCH_CHANGES);
 	}
+	if (client->guards_tables && writer->level == WATCH_CHANGES) {
+		row_writer_guard_tables(writer);
+	}
 	assert(row_writer_begin_statement(writer) == SQLITE_OK);
 	assert(!lacks_pages || btree_rows_is_rollback(stmt) || row_writer_put_back(writer) == SQLITE_OK);
 	const int rv = step(client, stmt);
@@ -143,6 +146,19 @@ int client_run(struct client *client, const char *sql)
 	traces_begin_statement(&client->database->locks.traces, client->db, &client->tracer);
 	rv = client->has_row_locks ? step_with_row_locks(client, stmt) : step(client, stmt);
 	sqlite3_finalize(stmt);
+	return rv;
+}
+
+int client_query_privately(struct client *client, const char *sql)
+{
+	sqlite3_stmt *stmt;
+	client->result[0] = '\0';
+	assert(sqlite3_prepare_v2(client->db, sql, -1, &stmt, NULL) == SQLITE_OK);
+	btree_rows_drop_pages(client->db);
+	const int rv = row_writer_put_back_for(&client->writer, stmt);
+	assert(rv != SQLITE_OK || step(client, stmt) == SQLITE_OK);
+	sqlite3_finalize(stmt);
+	row_writer_end_statement(&client->writer);
 	return rv;
 }
 

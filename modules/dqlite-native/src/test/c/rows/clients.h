@@ -19,6 +19,7 @@ struct client {
 	sqlite3 *db;
 	struct database *database;
 	bool has_row_locks;
+	bool guards_tables;
 	bool keeps_lock;     /* after its statements, so that it is not parked */
 	bool leaves_pending; /* its next commit */
 	struct row_writer writer;
@@ -38,6 +39,9 @@ void client_close(struct client *client);
  */
 int client_run(struct client *client, const char *sql);
 void client_give_up(struct client *client);
+
+/* Runs a query of a parked transaction without the write lock. Returns the code with which its changes were put back. */
+int client_query_privately(struct client *client, const char *sql);
 
 /* Commits, and adds the trace to those of the pending commits. */
 void client_commit_pending(struct client *client);

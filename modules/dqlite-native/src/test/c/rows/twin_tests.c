@@ -18,12 +18,30 @@ static void run_on_both(struct client *parked, struct client *twin, const char *
 	}
 }
 
+static unsigned private_queries;
+
+/* Another connection has the write lock meanwhile. */
+static void query_privately_on_both(struct client *parked, struct client *twin, const char *sql)
+{
+	sqlite3 *other;
+	assert(sqlite3_open(parked->database->path, &other) == SQLITE_OK && sqlite3_exec(other, "BEGIN IMMEDIATE", NULL, NULL, NULL) == SQLITE_OK);
+	assert(client_query_privately(parked, sql) == SQLITE_OK && strcmp(parked->result, client_require(twin, sql)) == 0);
+	assert(sqlite3_close(other) == SQLITE_OK);
+	private_queries += parked->writer.log.length > 0;
+}
+
 static void compare_tables(struct client *parked, struct client *twin)
 {
 	char sql[64];
 	for (int table = 0; table < TABLES; table++) {
 		snprintf(sql, sizeof sql, "SELECT * FROM t%d NOT INDEXED", table);
+		if (parked->writer.is_parked) {
+			query_privately_on_both(parked, twin, sql);
+		}
 		run_on_both(parked, twin, sql);
+	}
+	if (parked->writer.is_parked) {
+		query_privately_on_both(parked, twin, "SELECT * FROM pragma_integrity_check, (SELECT count(*) FROM audit), (SELECT count(*) FROM event)");
 	}
 	run_on_both(parked, twin, "SELECT rowid, * FROM audit UNION ALL SELECT rowid, *, 0 FROM event UNION ALL SELECT rowid, * FROM sqlite_sequence");
 	run_on_both(parked, twin, "SELECT * FROM counted UNION ALL SELECT * FROM own");
@@ -32,6 +50,22 @@ static void compare_tables(struct client *parked, struct client *twin)
 static void define_on_both(struct client *parked, struct client *twin, const char *sql)
 {
 	assert(sqlite3_exec(parked->db, sql, NULL, NULL, NULL) == SQLITE_OK && sqlite3_exec(twin->db, sql, NULL, NULL, NULL) == SQLITE_OK);
+}
+
+static size_t shrunk_bytes;
+
+static size_t shrink_log(struct client *client)
+{
+	struct row_writer *writer = &client->writer;
+	const size_t length = writer->log.length;
+	if (writer->is_parked) {
+		const uint32_t schema = writer->schema;
+		row_writer_unpark(writer);
+		row_log_shrink(&writer->log);
+		assert(row_writer_park(writer));
+		writer->schema = schema;
+	}
+	return length - writer->log.length;
 }
 
 /* Returns how often it was parked with changes. */
@@ -63,6 +97,7 @@ static unsigned run_schema(struct random *random)
 		run_on_both(&parked, &twin, "SELECT changes(), last_insert_rowid()");
 		/* If this fails after an update of SQLite, it writes rows in a way that has no hook. */
 		assert(parked.writer.is_parked == !sqlite3_get_autocommit(twin.db));
+		shrunk_bytes += one_in(random, 3) ? shrink_log(&parked) : 0;
 		parks += parked.writer.log.length > 0;
 		if (one_in(random, 5)) {
 			compare_tables(&parked, &twin);
@@ -85,5 +120,5 @@ TEST(parking_changes_no_result)
 	for (int i = 0; i < SCHEMAS; i++) {
 		parks += run_schema(random);
 	}
-	assert(parks > SCHEMAS * STATEMENTS / 4);
+	assert(parks > SCHEMAS * STATEMENTS / 4 && private_queries > parks / 2 && shrunk_bytes > 0);
 }

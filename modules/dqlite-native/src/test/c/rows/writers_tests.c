@@ -384,3 +384,110 @@ TEST(replacing_checks_the_parent_in_its_own_table)
 	assert(client_run(&reader, "INSERT INTO t VALUES (1, 2) ON CONFLICT DO UPDATE SET id = 3") == SQLITE_CONSTRAINT_FOREIGNKEY);
 	close_all();
 }
+
+static const char *committed_rows(int table)
+{
+	char sql[64];
+	snprintf(sql, sizeof sql, "SELECT * FROM t%d NOT INDEXED", table);
+	return client_require(&reader, sql);
+}
+
+/* The queue of a node lets such a transaction only roll back. */
+static bool has_written_a_guarded_table(const struct client *client)
+{
+	for (int i = 0; i < WRITERS; i++) {
+		if (&clients[i] != client && row_writer_guards_against(&clients[i].writer, &client->writer) != 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Returns how often a table was found as it was read, although another one had changed. */
+static unsigned run_with_guards(struct random *random)
+{
+	static char seen[TABLES][RESULT_SIZE];
+	bool is_read[TABLES] = { 0 };
+	unsigned proofs = 0;
+	char sql[SQL_SIZE];
+	random_schema(random, sql);
+	open_all(sql);
+	first->guards_tables = true;
+	for (int table = 0; table < TABLES; table++) {
+		strcpy(seen[table], committed_rows(table));
+	}
+	for (int i = 0; i < STATEMENTS; i++) {
+		struct client *client = &clients[random_below(random, WRITERS)];
+		const int read = (int)random_below(random, TABLES);
+		const bool is_open = !sqlite3_get_autocommit(client->db);
+		const bool reads = client == first && is_open && one_in(random, 2);
+		if (reads) {
+			snprintf(sql, sizeof sql, "SELECT count(*) FROM t%d", read);
+		} else if (has_written_a_guarded_table(client) || (client == first && is_open && one_in(random, 3))) {
+			strcpy(sql, "ROLLBACK");
+		} else {
+			random_statement(random, is_open, sql);
+		}
+		client->writer.passes_users = one_in(random, 2);
+		if (client_run(client, sql) == ROWS_MUST_WAIT) {
+			client_give_up(client);
+		} else if (reads) {
+			is_read[read] = true;
+		}
+		bool has_changed = false;
+		unsigned kept = 0;
+		for (int table = 0; table < TABLES; table++) {
+			is_read[table] &= !sqlite3_get_autocommit(first->db);
+			const bool differs = strcmp(seen[table], committed_rows(table)) != 0;
+			assert(!differs || !is_read[table]);
+			has_changed |= differs;
+			kept += is_read[table];
+			strcpy(seen[table], reader.result);
+		}
+		proofs += has_changed && kept > 0;
+	}
+	first->guards_tables = false;
+	close_all();
+	return proofs;
+}
+
+TEST(nobody_commits_a_change_of_a_guarded_table)
+{
+	unsigned proofs = 0;
+	for (int i = 0; i < SCHEMAS; i++) {
+		proofs += run_with_guards(random);
+	}
+	assert(proofs > SCHEMAS);
+}
+
+TEST(private_query_fails_only_for_pages_that_it_needs)
+{
+	open_all("CREATE TABLE wide (id INTEGER PRIMARY KEY, n, filler); CREATE TABLE small (x);"
+		 "WITH RECURSIVE n (i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n LIMIT 20000) INSERT INTO wide SELECT i, 0, zeroblob(30) FROM n");
+	database.budget.limit = 1;
+	begin_with(first, "UPDATE wide SET n = 1 WHERE id % 20 = 0");
+	client_require(first, "INSERT INTO small VALUES (7)");
+	assert(client_query_privately(first, "SELECT sum(n) FROM wide") == SQLITE_FULL);
+	assert(client_query_privately(first, "SELECT x FROM small") == SQLITE_OK && strcmp(first->result, "7\n") == 0);
+	client_require(first, "COMMIT");
+	assert(strcmp(client_require(&reader, "SELECT sum(n) FROM wide"), "1000\n") == 0);
+	close_all();
+}
+
+TEST(updates_of_one_large_row_keep_the_log_small)
+{
+	open_all("CREATE TABLE document (id INTEGER PRIMARY KEY, n, body); INSERT INTO document VALUES (1, 0, zeroblob(100000)), (2, 0, '')");
+	database.budget.limit = 4 * 1024 * 1024;
+	begin_with(second, "UPDATE document SET n = 1 WHERE id = 2");
+	client_require(first, "BEGIN");
+	for (int i = 0; i < 100; i++) {
+		client_require(first, i == 50 ? "SAVEPOINT half" : "UPDATE document SET n = n + 1 WHERE id = 1");
+	}
+	assert(strcmp(client_require(first, "SELECT n, length(body) FROM document"), "99|100000\n0|0\n") == 0);
+	client_require(first, "ROLLBACK TO half");
+	assert(client_run(second, "DELETE FROM document WHERE id = 1") == ROWS_MUST_WAIT);
+	client_give_up(second);
+	client_require(first, "COMMIT");
+	assert(strcmp(client_require(second, "SELECT n, length(body) FROM document"), "50|100000\n1|0\n") == 0);
+	close_all();
+}

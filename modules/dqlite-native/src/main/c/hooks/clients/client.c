@@ -145,6 +145,11 @@ bool client_is_sending(const struct gateway *g)
 	return uv_stream_get_write_queue_size(CONTAINER_OF(g, struct conn, gateway)->transport.stream) > 0;
 }
 
+bool client_is_idle(const struct gateway *g)
+{
+	return g->req == NULL || client_is_sending(g);
+}
+
 bool client_is_waiting(const struct gateway *g)
 {
 	return g->leader != NULL && g->leader->exec != NULL && g->leader->exec->timer.handle != NULL;
@@ -159,7 +164,7 @@ bool client_claims_write_lock(const struct gateway *g)
 bool client_blocks_writers(const struct gateway *g, uint64_t since)
 {
 	const struct db *db = g->leader->db;
-	if (parking_is_logged(g->leader) && g->req == NULL) {
+	if (parking_is_logged(g->leader) && (g->req == NULL || g->leader->parking.rows.is_parked)) {
 		return lock_queue_waiters(g->leader) > 0 || g->leader->parking.last_wanted_ns / 1000000 > since;
 	}
 	return !queue_empty(&db->pending_queue) || db->lock.last_wanted_ns / 1000000 > since;

@@ -110,6 +110,9 @@ bool client_blocks_writers(const struct gateway *g, uint64_t since);
 /* Whether it waits until the client reads. */
 bool client_is_sending(const struct gateway *g);
 
+/* Whether the node can do nothing for it before the client does. */
+bool client_is_idle(const struct gateway *g);
+
 /*
  * Interrupts its statement and rolls back its transaction. The socket stays open, so that the client learns the reason: a
  * request that is not applied fails with the code, and so do all later ones. This must not be called from Raft.

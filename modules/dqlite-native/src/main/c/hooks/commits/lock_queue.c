@@ -1,19 +1,15 @@
 #include "lock_queue.h"
 
-#include <inttypes.h>
-#include <stdio.h>
-#include <string.h>
 #include <uv.h>
 
 #include "hooks/clients/hang_up.h"
-#include "hooks/clients/responses.h"
 #include "hooks/node/node_limits.h"
 #include "rows/rules.h"
 #include "src/conn.h"
 #include "src/server.h"
 #include "src/utils.h"
 
-enum { NS_PER_MILLISECOND = 1000 * 1000, TURN_TIMER_MILLISECONDS = 1000, DEEPEST_FAMILY = 16, LONGEST_CHAIN = 16 };
+enum { NS_PER_MILLISECOND = 1000 * 1000, TURN_TIMER_MILLISECONDS = 1000, LOOK_MILLISECONDS = MOMENT_MILLISECONDS / 2, DEEPEST_FAMILY = 16, LONGEST_CHAIN = 16 };
 
 /* Each waiter keeps a connection of its pool, which has spares for this many (BlockedWriters in the driver). Further ones give up in time. */
 enum { MOST_PATIENT_WAITERS = 32 };
@@ -25,23 +21,45 @@ static struct exec *exec_at(const queue *link)
 
 static bool are_family(const struct leader *first, const struct leader *second)
 {
-	return first->parking.family != 0 && first->parking.family == second->parking.family;
+	return first->parking.rows.family != 0 && first->parking.rows.family == second->parking.rows.family;
 }
 
 bool lock_queue_wants_all(const struct leader *leader)
 {
 	const struct parking *parking = &leader->parking;
-	if (parking->is_open && parking->is_rollback) {
+	if ((parking->is_open && parking->is_rollback) || parking_guards_tables(leader)) {
 		return false;
 	}
 	return (parking->mode & (ROW_LOCKS | EXCLUSIVE)) != ROW_LOCKS || (parking->is_open && parking->is_exclusive);
 }
 
-/* The holder runs no statement. */
+/* It holds nothing, so nobody waits for it. */
+static bool is_new(const struct leader *leader)
+{
+	return leader->parking.rows.family == 0 && leader->db->active_leader != leader;
+}
+
+static bool is_working(const struct parking *parking)
+{
+	const uint64_t last_ns = parking->arrived_ns > parking->idle_since_ns ? parking->arrived_ns : parking->idle_since_ns;
+	return parking->rows.wait.kind == WAITS_FOR_NOTHING && parking->query != QUERY_IS_PRIVATE && milliseconds_since(last_ns) < MOMENT_MILLISECONDS;
+}
+
+/* Guards alone would be correct. This spares quick transactions the deadlocks that come with them. */
+static bool are_kept_apart(const struct leader *holder, const struct leader *waiter)
+{
+	const bool is_young = parking_guards_tables(waiter) && overtaking_obstacle(holder) == ALL_ARE_YOUNG;
+	return (is_young || parking_guards_tables(holder)) && is_new(waiter) && is_working(&holder->parking);
+}
+
+/* The holder is parked or idle. */
 static bool blocks(const struct leader *holder, const struct leader *waiter)
 {
-	const bool excludes = (holder->parking.is_exclusive || lock_queue_wants_all(waiter)) && !are_family(holder, waiter);
-	return holder != waiter && (excludes || row_writer_blocks(&holder->parking.rows, &waiter->parking.rows.wait));
+	const struct row_writer *held = &holder->parking.rows;
+	const struct row_writer *wanted = &waiter->parking.rows;
+	const bool excludes = (holder->parking.is_exclusive || (lock_queue_wants_all(waiter) && !held->is_blank)) && !are_family(holder, waiter);
+	return holder != waiter && (excludes || row_writer_blocks(held, wanted) || are_kept_apart(holder, waiter) ||
+				    (!waiter->parking.is_rollback && row_writer_guards_against(held, wanted) != 0));
 }
 
 static struct leader *parked_blocker(const struct leader *waiter)
@@ -58,11 +76,18 @@ bool lock_queue_is_blocked(const struct leader *leader)
 	return parked_blocker(leader) != NULL;
 }
 
-/* Returns an earlier statement that waits for all who are parked, if this one would begin a new transaction. */
+/* Whether new transactions could keep a waiter from its turn for ever */
+static bool waits_for_many(const struct leader *waiter)
+{
+	return lock_queue_wants_all(waiter) || IN(waiter->parking.rows.wait.kind, WAITS_FOR_ALL, WAITS_FOR_USERS) ||
+	       (parking_guards_tables(waiter) && is_new(waiter));
+}
+
+/* Returns an earlier statement that does, if this one would begin a new transaction. */
 static const struct exec *earlier_claim(const struct exec *exec)
 {
 	const struct leader *leader = exec->leader;
-	if (leader->parking.family != 0 || lock_queue_wants_all(leader)) {
+	if (leader->parking.rows.family != 0 || lock_queue_wants_all(leader)) {
 		return NULL;
 	}
 	queue *link;
@@ -72,8 +97,7 @@ static const struct exec *earlier_claim(const struct exec *exec)
 		if (other == exec) {
 			break;
 		}
-		if (other->place.arrived_ns != 0 && other->place.arrived_ns < exec->place.arrived_ns &&
-		    (lock_queue_wants_all(other->leader) || other->leader->parking.rows.wait.kind == WAITS_FOR_ALL)) {
+		if (other->place.arrived_ns != 0 && other->place.arrived_ns < exec->place.arrived_ns && waits_for_many(other->leader)) {
 			return other;
 		}
 	}
@@ -144,7 +168,7 @@ static bool join_family(struct leader *leader)
 		member = outer_of(member);
 	}
 	if (member != NULL && member != leader && member->parking.is_open) {
-		leader->parking.family = member->parking.family;
+		leader->parking.rows.family = member->parking.rows.family;
 		member->parking.inner_began_ns = uv_hrtime();
 	}
 	return member != NULL;
@@ -157,7 +181,14 @@ static bool has_given_up(const struct exec *exec)
 	return g->close_cb != NULL || g->client.end.code != 0 || has_hung_up(CONTAINER_OF(g, struct conn, gateway)->transport.stream);
 }
 
-/* Whether a waiter needs the end of a family, also by way of others. */
+/* The highest in a cycle gives way. PostgreSQL has no guards, so it would fail no other transaction for them. */
+static enum { KEEPS_ITS_PLACE, FAILS_FIRST, CAN_PASS } readiness_to_yield(const struct leader *waiter)
+{
+	const struct row_writer *rows = &waiter->parking.rows;
+	return rows->wait.kind == WAITS_FOR_USERS && (waiter->parking.mode & INSISTS) == 0 ? CAN_PASS : rows->guarded.count > 0 ? FAILS_FIRST : KEEPS_ITS_PLACE;
+}
+
+/* Whether a waiter needs the end of a family, also by way of others that would not give way first. */
 static bool waits_for(const struct leader *waiter, const struct leader *family)
 {
 	struct db *db = waiter->db;
@@ -172,7 +203,8 @@ static bool waits_for(const struct leader *waiter, const struct leader *family)
 		QUEUE_FOREACH(link, &db->pending_queue)
 		{
 			struct exec *exec = exec_at(link);
-			if (!exec->place.is_visited && exec->place.arrived_ns != 0 && are_family(exec->leader, holder) && !has_given_up(exec)) {
+			if (!exec->place.is_visited && exec->place.arrived_ns != 0 && are_family(exec->leader, holder) &&
+			    readiness_to_yield(exec->leader) <= readiness_to_yield(family) && !has_given_up(exec)) {
 				exec->place.is_visited = true;
 				if (waits_for(exec->leader, family)) {
 					return true;
@@ -183,7 +215,7 @@ static bool waits_for(const struct leader *waiter, const struct leader *family)
 	return false;
 }
 
-static bool is_deadlocked(const struct leader *leader)
+static bool is_in_cycle(const struct leader *leader)
 {
 	queue *link;
 	QUEUE_FOREACH(link, &leader->db->pending_queue)
@@ -191,6 +223,17 @@ static bool is_deadlocked(const struct leader *leader)
 		exec_at(link)->place.is_visited = false;
 	}
 	return waits_for(leader, leader);
+}
+
+/* A wait for the users of a table ends instead. */
+static bool is_deadlocked(struct leader *leader)
+{
+	struct row_writer *rows = &leader->parking.rows;
+	if (readiness_to_yield(leader) == CAN_PASS && is_in_cycle(leader)) {
+		rows->wait = (struct row_wait){ 0 };
+		rows->passes_users = true;
+	}
+	return lock_queue_is_blocked(leader) && is_in_cycle(leader);
 }
 
 static const struct leader *blocker_in_family(const struct leader *leader)
@@ -216,10 +259,10 @@ static int refusal_of(struct exec *exec)
 	if (leader->db->active_leader == leader && !lock_queue_admits(exec) && !parking_give_up_lock(leader)) {
 		return FAILURE_DEADLOCK;
 	}
-	if (leader->parking.family == 0 || (leader->parking.is_open && leader->parking.row_wait == 0)) {
+	if (leader->parking.rows.family == 0 || (leader->parking.is_open && leader->parking.row_wait == 0)) {
 		return 0;
 	}
-	return blocker_in_family(leader) != NULL ? FAILURE_OWN_LOCK : lock_queue_is_blocked(leader) && is_deadlocked(leader) ? FAILURE_DEADLOCK : 0;
+	return blocker_in_family(leader) != NULL ? FAILURE_OWN_LOCK : is_deadlocked(leader) ? FAILURE_DEADLOCK : 0;
 }
 
 bool lock_queue_refuses(struct exec *exec)
@@ -227,11 +270,6 @@ bool lock_queue_refuses(struct exec *exec)
 	exec->leader->parking.refusal = refusal_of(exec);
 	exec->leader->parking.overtaking.has_overtaken |= earlier_claim(exec) != NULL;
 	return exec->leader->parking.refusal != 0;
-}
-
-static uint64_t milliseconds_since(uint64_t ns)
-{
-	return (uv_hrtime() - ns) / NS_PER_MILLISECOND;
 }
 
 static uint64_t time_left(uint64_t milliseconds, uint64_t since_ns)
@@ -250,7 +288,7 @@ static struct leader *blocker_of(const struct leader *waiter)
 	}
 	struct leader *active = db->active_leader;
 	const bool is_running = active != NULL && active != waiter && active->exec != NULL && !are_family(active, waiter);
-	return holder == NULL && is_running && waiter->parking.blocker != 0 && active->parking.family == waiter->parking.blocker ? active : holder;
+	return holder == NULL && is_running && waiter->parking.blocker != 0 && active->parking.rows.family == waiter->parking.blocker ? active : holder;
 }
 
 /* When the transaction has last done something for which a statement waits, also by way of others. Returns 0 if there is none. */
@@ -268,7 +306,7 @@ static uint64_t last_progress_ns(const struct leader *waiter)
 	const struct gateway *g = holder->data;
 	const uint64_t now = uv_hrtime();
 	const uint64_t active_ns = g->client.active_at * NS_PER_MILLISECOND;
-	return (holder == active && holder->exec != NULL && !client_is_sending(g)) || active_ns > now ? now : active_ns;
+	return ((holder == active || !client_is_waiting(g)) && !client_is_idle(g)) || active_ns > now ? now : active_ns;
 }
 
 static bool is_patient(const struct exec *exec)
@@ -293,15 +331,19 @@ uint64_t lock_queue_timeout(struct exec *exec)
 {
 	struct parking *parking = &exec->leader->parking;
 	const struct leader *blocker = blocker_of(exec->leader);
-	parking->blocker = blocker != NULL ? blocker->parking.family : 0;
+	parking->blocker = blocker != NULL ? blocker->parking.rows.family : 0;
 	if (!parking->is_open) {
 		const uint64_t left = patience_left(exec, client_lock_wait(exec->leader), exec->place.arrived_ns);
 		/* Nothing else tells when it may overtake. */
-		return parking->rows.db != NULL && left > MOMENT_MILLISECONDS / 2 ? MOMENT_MILLISECONDS / 2 : left;
+		return parking->rows.db != NULL && left > LOOK_MILLISECONDS ? LOOK_MILLISECONDS : left;
 	}
 	exec->place.blocked_ns = exec->place.blocked_ns == 0 && blocker != NULL ? uv_hrtime() : exec->place.blocked_ns;
 	const uint64_t left = exec->place.blocked_ns != 0 ? patience_left(exec, parking->row_wait, exec->place.blocked_ns) : 0;
-	return blocker == NULL && left == 0 ? TURN_TIMER_MILLISECONDS : left;
+	if (blocker == NULL && left == 0) {
+		return TURN_TIMER_MILLISECONDS;
+	}
+	/* Nor does anything tell that a later waiter has closed a cycle. */
+	return readiness_to_yield(exec->leader) != KEEPS_ITS_PLACE && left > LOOK_MILLISECONDS ? LOOK_MILLISECONDS : left;
 }
 
 /* A statement that has to run again keeps its place. */
@@ -338,13 +380,17 @@ bool lock_queue_goes_on(struct exec *exec, raft_timer_cb timer_ended)
 {
 	struct leader *leader = exec->leader;
 	struct parking *parking = &leader->parking;
+	if (readiness_to_yield(leader) != KEEPS_ITS_PLACE && parking->row_wait > 0 && is_deadlocked(leader)) {
+		parking->refusal = FAILURE_DEADLOCK;
+		return false;
+	}
 	/* Without row locks, the first timer is the deadline. */
 	const uint64_t left = parking->rows.db != NULL ? lock_queue_timeout(exec) : 0;
 	if (left > 0 && raft_state(leader->raft) == RAFT_LEADER) {
 		raft_timer_stop(leader->raft, &exec->timer);
 		if (raft_timer_start(leader->raft, &exec->timer, left, 0, timer_ended) == RAFT_OK) {
 			/* This may run the statement to its end. */
-			if (earlier_claim(exec) != NULL && lock_queue_admits(exec)) {
+			if (lock_queue_admits(exec)) {
 				parking_offer_lock(leader->db, true);
 			}
 			return true;
@@ -391,91 +437,23 @@ bool lock_queue_ends_transaction(int failure)
 	return failure == FAILURE_ROW_TIMEOUT || failure == FAILURE_DEADLOCK || failure == FAILURE_OWN_LOCK;
 }
 
-static bool waits_for_key(const struct leader *waiter, const struct leader *blocked)
+/* A new transaction may wait behind a statement that waits for many. */
+struct lock_cause lock_queue_find_cause(struct leader *waiter)
 {
-	return waiter == blocked && waiter->parking.rows.wait.kind == WAITS_FOR_KEY;
-}
-
-/* `blocked` is the waiter, or an earlier one behind which it has waited. */
-static void describe_wait(char text[CLIENT_TEXT_SIZE], const struct leader *waiter, const struct leader *blocked, const struct leader *holder)
-{
-	char client[CLIENT_NAME_SIZE * 2];
-	char statement[CLIENT_STATEMENT_SIZE];
-	client_describe(holder->data, client, sizeof client);
-	client_statement(holder->data, statement);
-	const uint64_t waited = milliseconds_since(waiter->parking.arrived_ns);
-	const uint64_t held = milliseconds_since(holder->parking.opened_ns);
-	if (waits_for_key(waiter, blocked)) {
-		const uint32_t root = waiter->parking.rows.wait.root;
-		const char *table = root != 0 ? btree_rows_table(waiter->conn, root) : "";
-		snprintf(text, CLIENT_TEXT_SIZE, "waited %" PRIu64 " ms for %s%.100s, which %s has held for %" PRIu64 " ms. Its last statement: %s", waited,
-			 root != 0 ? "a row of " : "an advisory lock", table != NULL ? table : "a table", client, held, statement);
-		return;
+	if (waiter->parking.refusal == FAILURE_OWN_LOCK) {
+		return (struct lock_cause){ waiter, blocker_in_family(waiter) };
 	}
-	const char *reason = blocked != waiter			? "behind an earlier statement that needs it, and rows are locked by"
-			     : holder->parking.is_exclusive ? "which is locked by"
-							    : "in which rows are locked by";
-	snprintf(text, CLIENT_TEXT_SIZE, "waited %" PRIu64 " ms for the whole database, %s %s for %" PRIu64 " ms. Its last statement: %s", waited, reason,
-		 client, held, statement);
-}
-
-static const char *remedy_for_size(const struct leader *holder, const struct leader *blocked)
-{
-	const bool is_cause = holder != NULL && (holder->parking.rows.is_too_large || blocked->parking.rows.is_too_large);
-	return is_cause ? ". A transaction has changed too much for row locks: commit it in parts, or raise node.memory" : "";
-}
-
-/* A new transaction may wait behind a statement that needs the whole database. */
-static const struct leader *find_cause(struct leader *waiter, const struct leader **blocked)
-{
+	const struct leader *blocked = waiter;
 	struct leader *holder = blocker_of(waiter);
-	*blocked = waiter;
 	queue *link;
 	QUEUE_FOREACH(link, &waiter->db->pending_queue)
 	{
-		const struct leader *claimant = exec_at(link)->leader;
-		if (holder == NULL && (lock_queue_wants_all(claimant) || claimant->parking.rows.wait.kind == WAITS_FOR_ALL)) {
-			holder = blocker_of(*blocked = claimant);
+		if (holder == NULL && waits_for_many(exec_at(link)->leader)) {
+			holder = blocker_of(blocked = exec_at(link)->leader);
 		}
 	}
 	if (holder != NULL) {
 		holder->parking.last_wanted_ns = uv_hrtime();
 	}
-	return holder;
-}
-
-bool lock_queue_describe(struct leader *waiter, char *text)
-{
-	const struct leader *blocked;
-	const struct leader *holder = client_is_waiting(waiter->data) ? find_cause(waiter, &blocked) : NULL;
-	if (holder != NULL) {
-		describe_wait(text, waiter, blocked, holder);
-	}
-	return holder != NULL;
-}
-
-bool lock_queue_report(struct gateway *g, struct handle *req, int status)
-{
-	if (status != RAFT_BUSY) {
-		return false;
-	}
-	const int refusal = g->leader->parking.refusal;
-	if (refusal == FAILURE_LOST_RESERVATION) {
-		failure(req, refusal, "the outer transaction of this write (REQUIRES_NEW) has lost its locks, so nothing was executed. Repeat the outer transaction");
-		return true;
-	}
-	const struct leader *blocked = g->leader;
-	const struct leader *holder = refusal == FAILURE_OWN_LOCK ? blocker_in_family(g->leader) : find_cause(g->leader, &blocked);
-	const int busy = holder != NULL && waits_for_key(g->leader, blocked) ? FAILURE_ROW_BUSY : SQLITE_BUSY;
-	char text[CLIENT_TEXT_SIZE];
-	if (holder == NULL) {
-		write_lock_describe(g->leader->db, text, sizeof text);
-		holder = g->leader->db->active_leader;
-	} else {
-		describe_wait(text, g->leader, blocked, holder);
-	}
-	const size_t length = strlen(text);
-	snprintf(text + length, sizeof text - length, "%s", remedy_for_size(holder, blocked));
-	failure(req, refusal != 0 ? refusal : busy, text);
-	return true;
+	return (struct lock_cause){ blocked, holder };
 }

@@ -5,6 +5,9 @@
  * Decides who gets the write lock next: the statement that has arrived first, of those that nothing else keeps waiting. That may be a
  * reservation (reservation.h), or a parked transaction (parking.h) that has one of its keys, or beside which it can't run at all.
  *
+ * A transaction that guards its tables (parking.h) takes turns with the others while all are quick: it begins when the young ones have ended,
+ * and no new one begins until it pauses for a moment, waits, or runs a private query.
+ *
  * overtaking.h says which new transactions pass a statement that waits for all who are parked. The transactions of one thread are a
  * family. They don't keep each other from the whole lock, and whoever waits for one of them waits for all. rows/rules.h has the rules.
  */
@@ -17,8 +20,6 @@
 
 struct db;
 struct exec;
-struct gateway;
-struct handle;
 struct leader;
 
 /* Of a statement. Times are those of uv_hrtime, and stay when it runs again. */
@@ -26,6 +27,11 @@ struct queue_place {
 	uint64_t arrived_ns; /* 0 until it is compiled */
 	uint64_t blocked_ns; /* when another transaction was first in its way, or 0 */
 	bool is_visited;     /* by the search for a deadlock */
+};
+
+struct lock_cause {
+	const struct leader *blocked; /* the waiter, or an earlier one behind which it has waited */
+	const struct leader *holder;  /* that is in the way of this one, or NULL unless that has row locks */
 };
 
 enum lock_demand { NOT_WANTED, WANTED, WANTED_BY_FAMILY };
@@ -67,10 +73,7 @@ bool lock_queue_awaits_turn(const struct leader *leader);
 /* Whether the node rolls the transaction back after this refusal */
 bool lock_queue_ends_transaction(int failure);
 
-/* Writes for which transaction a statement waits, in up to CLIENT_TEXT_SIZE bytes. Returns false unless that has row locks. */
-bool lock_queue_describe(struct leader *waiter, char *text);
-
-/* Answers a statement that has failed because of a parked transaction, or returns false. */
-bool lock_queue_report(struct gateway *g, struct handle *req, int status);
+/* For a statement that waits or has been refused. The holder then counts as having blocked a writer. */
+struct lock_cause lock_queue_find_cause(struct leader *waiter);
 
 #endif

@@ -11,7 +11,7 @@ enum { LATELY_MILLISECONDS = 60 * 1000 };
 
 static bool is_within(uint64_t milliseconds, uint64_t since_ns)
 {
-	return since_ns != 0 && (uv_hrtime() - since_ns) / (1000 * 1000) < milliseconds;
+	return since_ns != 0 && milliseconds_since(since_ns) < milliseconds;
 }
 
 static uint8_t slot_of_statement(const struct leader *leader)

@@ -29,6 +29,11 @@ static struct gateway *gateway_of(const struct leader *leader)
 	return leader->data;
 }
 
+static bool has_only_snapshot(const struct leader *leader)
+{
+	return !leader->parking.is_open && sqlite3_txn_state(leader->conn, "main") == SQLITE_TXN_READ;
+}
+
 int handle_row_locks(struct gateway *g, struct handle *req)
 {
 	struct request_row_locks request = { 0 };
@@ -47,10 +52,11 @@ int handle_row_locks(struct gateway *g, struct handle *req)
 		return 0;
 	}
 	if (parking != NULL) {
+		parking->needs_snapshot |= (parking->mode & TABLES) == 0 && has_only_snapshot(g->leader);
 		parking->mode = request.mode;
 		parking->row_wait = request.wait;
 		parking->outer = request.outer;
-		btree_rows_avoid_shortcuts(parking->rows.db, (request.mode & ROW_LOCKS) != 0);
+		btree_rows_avoid_shortcuts(parking->rows.db, (request.mode & (ROW_LOCKS | TABLES)) != 0);
 	}
 	respond_empty(req);
 	return 0;
@@ -84,11 +90,22 @@ bool parking_is_logged(const struct leader *leader)
 	return leader->parking.rows.is_parked || (leader->parking.is_open && leader->parking.rows.level == WATCH_CHANGES);
 }
 
+bool parking_guards_tables(const struct leader *leader)
+{
+	const struct parking *parking = &leader->parking;
+	return (parking->mode & TABLES) != 0 && !parking->needs_snapshot && !parking->is_exclusive;
+}
+
+bool parking_needs_lock(const struct leader *leader)
+{
+	return leader->parking.is_open && leader->parking.query != QUERY_IS_PRIVATE;
+}
+
 /* Whoever is parked has a family, by which the queue finds what it waits for. */
 static void found_family(struct parking *parking)
 {
 	static _Atomic uint64_t families;
-	parking->family = parking->family != 0 ? parking->family : ++families;
+	parking->rows.family = parking->rows.family != 0 ? parking->rows.family : ++families;
 }
 
 static void open_transaction(struct leader *leader)
@@ -132,19 +149,19 @@ bool parking_steps_aside(struct leader *holder)
 
 struct key_set *parking_keys(struct leader *leader)
 {
-	return leader->parking.is_exclusive ? NULL : row_writer_keys(&leader->parking.rows);
+	return leader->parking.is_exclusive || parking_guards_tables(leader) ? NULL : row_writer_keys(&leader->parking.rows);
 }
 
-static uint64_t time_to_put_back(const struct parking *parking)
+uint64_t parking_time_to_put_back(const struct leader *leader)
 {
-	return (uint64_t)(parking->put_back_ns_per_byte * parking->rows.log.length);
+	return (uint64_t)(leader->parking.put_back_ns_per_byte * leader->parking.rows.log.length);
 }
 
 /* Putting back takes no longer than the pause before it, or than a part of the time with the lock. So its sum grows only with the work. */
 static uint64_t time_to_park(const struct leader *holder)
 {
 	const struct parking *parking = &holder->parking;
-	const uint64_t cost = time_to_put_back(parking);
+	const uint64_t cost = parking_time_to_put_back(holder);
 	/* A client that has paused here the last time will do so again. */
 	if (cost < PATIENCE && (parking->pauses & parking->last_statement) != 0) {
 		return 0;
@@ -158,7 +175,7 @@ static void look_again(struct raft_timer *timer)
 {
 	struct leader *leader = CONTAINER_OF(timer, struct leader, parking.timer);
 	raft_timer_stop(leader->raft, timer);
-	if (leader->db->active_leader == leader) {
+	if (IN(leader->db->active_leader, NULL, leader)) {
 		parking_offer_lock(leader->db, true);
 	}
 }
@@ -190,7 +207,7 @@ void parking_offer_lock(struct db *db, bool at_once)
 static enum watch_level level_at_first_write(const struct leader *leader)
 {
 	const struct parking *parking = &leader->parking;
-	if ((parking->mode & ROW_LOCKS) == 0) {
+	if ((parking->mode & ROW_LOCKS) == 0 && !parking_guards_tables(leader)) {
 		return WATCH_NOTHING;
 	}
 	return !parking->was_alone && (parking->mode & BRIEF) == 0 ? WATCH_CHANGES : WATCH_KEYS;
@@ -201,9 +218,28 @@ void parking_statement_arrived(struct leader *leader, uint64_t now_ns)
 	struct parking *parking = &leader->parking;
 	const uint64_t last = parking->last_statement;
 	parking->arrived_ns = now_ns;
-	const bool has_paused = now_ns - parking->idle_since_ns > SHORTEST_PAUSE + time_to_put_back(parking);
+	/* A write to a temporary table gets the lock whatever others have committed. */
+	sqlite3_stmt *stmt = leader->exec->stmt;
+	parking->needs_snapshot |= parking_guards_tables(leader) && has_only_snapshot(leader) && !sqlite3_stmt_readonly(stmt) && !btree_rows_writes_main(stmt);
+	const bool has_paused = now_ns - parking->idle_since_ns > SHORTEST_PAUSE + parking_time_to_put_back(leader);
 	parking->pauses = has_paused ? parking->pauses | last : parking->pauses & ~last;
 	parking->last_statement = !parking->is_open ? 1 : last << 1 != 0 ? last << 1 : last;
+}
+
+static void begin_with_lock(struct leader *leader)
+{
+	struct parking *parking = &leader->parking;
+	parking->was_alone = sqlite3_get_autocommit(leader->conn);
+	row_writer_unpark(&parking->rows);
+	if (!parking->is_open) {
+		/* A transaction that has begun with the whole lock keeps it. */
+		const bool is_writing = sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE;
+		row_writer_begin(&parking->rows, is_writing ? WATCH_NOTHING : level_at_first_write(leader));
+		parking->abandonments = gateway_of(leader)->config->lock_meters.abandonments;
+		parking->opened_ns = uv_hrtime();
+	}
+	parking->is_exclusive = lock_queue_wants_all(leader);
+	parking->loss = row_writer_begin_statement(&parking->rows) != SQLITE_OK ? SQLITE_NOMEM : SQLITE_OK;
 }
 
 void parking_before_run(struct exec *exec)
@@ -211,28 +247,23 @@ void parking_before_run(struct exec *exec)
 	struct leader *leader = exec->leader;
 	struct parking *parking = &leader->parking;
 	struct gateway *g = gateway_of(leader);
-	if (leader->db->active_leader != leader) {
-		ASSERT_LOCK_RULE(7, !parking->is_open && !parking->rows.is_parked);
+	const bool has_lock = leader->db->active_leader == leader;
+	const bool is_private = parking->query == QUERY_IS_PRIVATE;
+	ASSERT_LOCK_RULE(7, has_lock ? !is_private : !parking_needs_lock(leader) && parking->rows.is_parked == is_private);
+	CHECK_LOCK_RULE(8, !has_lock || !lock_queue_is_blocked(leader));
+	/* A private query has guarded its tables in its first run. */
+	if (parking_guards_tables(leader) && !is_private && !sqlite3_get_autocommit(leader->conn)) {
+		row_writer_guard_tables(&parking->rows);
+	}
+	if (parking->rows.db == NULL || (!has_lock && !is_private)) {
 		return;
 	}
-	CHECK_LOCK_RULE(8, !lock_queue_is_blocked(leader));
-	if (parking->rows.db == NULL) {
-		return;
-	}
-	parking->was_alone = sqlite3_get_autocommit(leader->conn);
 	parking->lacks_pages = parking->rows.is_parked && parking->is_open;
-	row_writer_unpark(&parking->rows);
-	if (!parking->is_open) {
-		/* A transaction that has begun with the whole lock keeps it. */
-		const bool is_writing = sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE;
-		row_writer_begin(&parking->rows, is_writing ? WATCH_NOTHING : level_at_first_write(leader));
-		parking->abandonments = g->config->lock_meters.abandonments;
-		parking->opened_ns = uv_hrtime();
+	if (has_lock) {
+		begin_with_lock(leader);
 	}
-	parking->is_exclusive = lock_queue_wants_all(leader);
 	parking->stage = STATEMENT_RUNS;
 	parking->has_sent_rows = false;
-	parking->loss = row_writer_begin_statement(&parking->rows) != SQLITE_OK ? SQLITE_NOMEM : SQLITE_OK;
 	/* Its log may have values from pending commits that never were. */
 	if (parking->lacks_pages && parking->abandonments != g->config->lock_meters.abandonments) {
 		parking->loss = SQLITE_ABORT;
@@ -254,9 +285,12 @@ int parking_put_back(struct gateway *g)
 	struct parking *parking = &g->leader->parking;
 	const uint64_t start = uv_hrtime();
 	ASSERT_LOCK_RULE(7, parking->stage == STATEMENT_RUNS);
-	parking->loss = parking->loss != SQLITE_OK ? parking->loss : row_writer_put_back(&parking->rows);
+	const bool is_private = parking->query == QUERY_IS_PRIVATE;
+	if (parking->loss == SQLITE_OK) {
+		parking->loss = is_private ? row_writer_put_back_for(&parking->rows, g->leader->exec->stmt) : row_writer_put_back(&parking->rows);
+	}
 	parking->lacks_pages = parking->loss != SQLITE_OK;
-	if (parking->rows.log.length >= MEASURED_BYTES) {
+	if (parking->rows.log.length >= MEASURED_BYTES && !is_private) {
 		parking->put_back_ns_per_byte = (double)(uv_hrtime() - start) / parking->rows.log.length;
 	}
 	return parking->loss;
@@ -283,6 +317,18 @@ static void rewind_request(struct exec *exec)
 	exec->status = RAFT_OK;
 }
 
+/* Returns false if memory is short. */
+static bool undo_and_park(struct leader *leader)
+{
+	struct parking *parking = &leader->parking;
+	row_writer_undo_statement(&parking->rows);
+	/* Guards must outlast the snapshot in which their tables were read. */
+	if (!parking->is_open && (sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE || parking->rows.guarded.count > 0)) {
+		open_transaction(leader);
+	}
+	return parking_give_up_lock(leader);
+}
+
 bool parking_repeats(struct exec *exec)
 {
 	struct leader *leader = exec->leader;
@@ -293,11 +339,12 @@ bool parking_repeats(struct exec *exec)
 	}
 	parking->stage = STATEMENT_HAS_RUN;
 	const bool has_ended = sqlite3_get_autocommit(leader->conn);
-	if (parking->loss != SQLITE_OK || (parking->lacks_pages && !has_ended)) {
+	const bool moves = private_query_is_misplaced(leader);
+	if (moves ? has_ended : parking->loss != SQLITE_OK || (parking->lacks_pages && !has_ended)) {
 		lose(exec, parking->loss != SQLITE_OK ? parking->loss : SQLITE_INTERRUPT);
 		return false;
 	}
-	if (parking->rows.wait.kind == WAITS_FOR_NOTHING || (has_ended && !parking->was_alone)) {
+	if (!moves && (parking->rows.wait.kind == WAITS_FOR_NOTHING || (has_ended && !parking->was_alone))) {
 		return false;
 	}
 	/* Its pages may have half of the statement, and only a log can tell that from the rest. */
@@ -308,13 +355,15 @@ bool parking_repeats(struct exec *exec)
 	}
 	sqlite3_reset(exec->stmt);
 	schema_mark_statement_ended(&g->client.mark);
-	row_writer_undo_statement(&parking->rows);
-	if (!parking->is_open && sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE) {
-		open_transaction(leader);
-	}
-	if (!parking_give_up_lock(leader)) {
+	if (!moves && !undo_and_park(leader)) {
 		lose(exec, SQLITE_NOMEM);
 		return false;
+	}
+	/* The next writer must not run in the middle of this statement. */
+	if (moves && private_query_move(leader)) {
+		g->client.backlog.is_known = false;
+		raft_timer_stop(leader->raft, &parking->timer);
+		raft_timer_start(leader->raft, &parking->timer, 0, 0, look_again);
 	}
 	rewind_request(exec);
 	return true;
@@ -327,7 +376,8 @@ static void end_transaction(struct leader *leader)
 	row_writer_end(&parking->rows);
 	parking->last_statement = 0;
 	parking->is_open = parking->is_exclusive = false;
-	parking->family = parking->last_wanted_ns = 0;
+	parking->needs_snapshot &= !sqlite3_get_autocommit(leader->conn);
+	parking->last_wanted_ns = 0;
 }
 
 void parking_statement_ended(struct leader *leader)
@@ -343,7 +393,8 @@ void parking_statement_ended(struct leader *leader)
 	}
 	ASSERT_LOCK_RULE(7, parking->stage != STATEMENT_RUNS);
 	row_writer_end_statement(rows);
-	if (rolls_back || !parking->is_open) {
+	/* Some failures of a private query make SQLite roll back. */
+	if (rolls_back || !parking->is_open || sqlite3_get_autocommit(leader->conn)) {
 		row_writer_unpark(rows);
 	}
 	if (rolls_back && !sqlite3_get_autocommit(leader->conn)) {
@@ -364,6 +415,7 @@ void parking_statement_ended(struct leader *leader)
 	}
 	rows->wait = (struct row_wait){ 0 };
 	parking->stage = STATEMENT_ARRIVED;
+	parking->query = QUERY_MAY_LEAVE;
 	parking->lacks_pages = false;
 	parking->loss = SQLITE_OK;
 	parking->idle_since_ns = uv_hrtime();

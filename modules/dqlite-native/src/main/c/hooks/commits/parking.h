@@ -15,12 +15,14 @@
  *   holding   yes      no         It is parked if it is idle and another one wants the lock, if its statement is refused, or if the answer
  *                                 waits for a pending commit. One that has written what can't be logged stays here.
  *   parked    yes      yes        The queue gives its next statement the lock, which puts the changes back, and it is holding.
+ *                                 A long query runs in this state (private_query.h).
  */
 
 #include <stdbool.h>
 #include <stdint.h>
 
 #include "overtaking.h"
+#include "private_query.h"
 #include "rows/row_locks.h"
 #include "src/raft.h"
 #include "src/tuple.h"
@@ -31,12 +33,17 @@ struct gateway;
 struct handle;
 struct leader;
 
-/* What a client says about its next statements. Without ROW_LOCKS at its first write, a transaction is never parked, and waits for all who are. */
+/*
+ * What a client says about its next statements. Without ROW_LOCKS or TABLES at its first write, a transaction is never parked, and waits for
+ * all who are.
+ */
 enum lock_mode {
 	ROW_LOCKS = 1,
 	EXCLUSIVE = 2, /* From now on, only the transactions of its family may be open beside it. */
 	BRIEF = 4,     /* It is never parked, may write sqlite_sequence, and fails if it meets a row of another one. */
 	PATIENT = 8,   /* The time of a wait begins again whenever its holder does something. */
+	TABLES = 16,   /* In place of the whole database, it may keep only the tables that it uses. Earlier releases ignore this. */
+	INSISTS = 32,  /* With that, it never passes the users of a table, as for LOCK TABLE. */
 };
 
 /* Of a connection. Times are those of uv_hrtime. */
@@ -52,7 +59,7 @@ struct parking {
 	/* Of its transaction */
 	bool is_open;      /* It has had the lock for a whole statement, with ROW_LOCKS. */
 	bool is_exclusive;
-	uint64_t family;   /* which it shares with its outer and inner ones, or 0 */
+	bool needs_snapshot; /* so guards can't take its place: it has read without them, or it may be outdated */
 	uint64_t last_statement; /* its bit among the pauses, or 0. All from the 64th on share one. */
 	uint64_t abandonments;
 	uint64_t opened_ns;
@@ -64,6 +71,7 @@ struct parking {
 	/* Of its statement */
 	bool is_rollback;
 	enum { STATEMENT_ARRIVED, STATEMENT_RUNS, STATEMENT_HAS_RUN } stage;
+	enum query_place query;
 	uint64_t arrived_ns;
 	uint64_t blocker; /* the family that was last in its way, or 0 */
 	bool was_alone; /* outside a transaction */
@@ -90,6 +98,14 @@ struct leader *parking_next(const struct leader *parked);
 
 /* Whether it is parked, or can be between its statements */
 bool parking_is_logged(const struct leader *leader);
+
+/* Whether it has or wants its tables in place of the whole database */
+bool parking_guards_tables(const struct leader *leader);
+
+/* Whether even a statement that only reads needs the write lock */
+bool parking_needs_lock(const struct leader *leader);
+
+uint64_t parking_time_to_put_back(const struct leader *leader);
 
 /* Frees the lock of a connection that has to wait. Returns false if its transaction can't be parked. */
 bool parking_give_up_lock(struct leader *holder);

@@ -52,7 +52,8 @@ static void reserve(struct leader *leader)
 {
 	const struct leader *holder = reservation_holder(leader->db);
 	const uint64_t token = leader->reservation.token;
-	if (!reservation_is_held(leader) && leader->db->active_leader == leader && token != 0 &&
+	const bool has_lock = leader->parking.is_open ? leader->parking.is_exclusive : leader->db->active_leader == leader;
+	if (!reservation_is_held(leader) && has_lock && token != 0 &&
 	    (holder == NULL || holder->reservation.token == token)) {
 		leader->reservation.since_ns = uv_hrtime();
 		queue_insert_tail(&leader->db->reservations, &leader->reservation.link);

@@ -298,6 +298,9 @@ static uint64_t commit_before_run(const struct exec *exec)
 	if (db->active_leader == leader) {
 		return traces_find_covering_all(&db->rows.traces);
 	}
+	if (leader->parking.query == QUERY_IS_PRIVATE) {
+		return db->rows.traces.last_number;
+	}
 	const bool is_new_read = !gateway_of(exec)->client.has_locks && sqlite3_column_count(exec->stmt) > 0;
 	return is_new_read && db->commit.last_followed > db->commit.last_settled ? traces_find_read(&db->rows.traces, exec->stmt, db->commit.last_followed) : 0;
 }

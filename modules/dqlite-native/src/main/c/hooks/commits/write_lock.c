@@ -6,6 +6,11 @@
 
 #include "src/gateway.h"
 
+uint64_t milliseconds_since(uint64_t ns)
+{
+	return (uv_hrtime() - ns) / (1000 * 1000);
+}
+
 void write_lock_give(struct db *db, struct leader *holder)
 {
 	if (db->active_leader == holder) {

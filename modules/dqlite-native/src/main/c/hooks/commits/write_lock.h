@@ -13,7 +13,7 @@ struct leader;
 struct write_lock {
 	uint64_t progress_reports; /* of its holder, in the log (large_commit.h) */
 	uint64_t held_since_ns;
-	uint64_t last_wanted_ns;
+	_Atomic uint64_t last_wanted_ns; /* which the thread of its statement reads too */
 };
 
 /* Of all databases of a node since its start */
@@ -25,6 +25,9 @@ struct lock_meters {
 	uint64_t hold_ns;
 	uint64_t abandonments; /* of pending commits, which holders of the lock may have seen */
 };
+
+/* Takes a time of uv_hrtime. */
+uint64_t milliseconds_since(uint64_t ns);
 
 /* Sets the active leader of a database, which may be NULL. */
 void write_lock_give(struct db *db, struct leader *holder);

@@ -7,6 +7,7 @@
 #include "hooks/clients/streamed_dump.h"
 #include "hooks/commits/id_ceilings.h"
 #include "hooks/commits/large_commit.h"
+#include "hooks/commits/lock_reports.h"
 #include "hooks/members/catch_up.h"
 #include "hooks/members/patience.h"
 #include "hooks/statements/page_cache.h"
@@ -56,8 +57,7 @@ static void watch_writer(struct gateway *g, uint64_t now)
 {
 	const uint64_t active_at = last_activity(g, now);
 	const uint64_t limit = g->config->limits.idle_transaction_timeout;
-	const bool is_idle = g->req == NULL || client_is_sending(g);
-	if (limit == 0 || g->client.may_idle || !is_idle || now - active_at < limit) {
+	if (limit == 0 || g->client.may_idle || !client_is_idle(g) || now - active_at < limit) {
 		return;
 	}
 	if (client_blocks_writers(g, active_at)) {
@@ -133,7 +133,7 @@ static void watch_reader(struct gateway *g, struct file_state file)
 static void end_cancelled(struct gateway *g)
 {
 	char wait[CLIENT_TEXT_SIZE];
-	const bool has_waited = lock_queue_describe(g->leader, wait);
+	const bool has_waited = lock_reports_describe(g->leader, wait);
 	client_end(g, FAILURE_CANCELLED, "the statement was cancelled, and its transaction is rolled back%s%s", has_waited ? ". It " : "", has_waited ? wait : "");
 }
 
@@ -155,6 +155,8 @@ static void watch_client(struct conn *c, struct file_state file, uint64_t now)
 	} else if (g->leader->db->active_leader == g->leader || reservation_is_held(g->leader) || g->leader->parking.is_open) {
 		if (g->leader->db->active_leader == g->leader) {
 			large_commit_tell_progress(g);
+		} else if (g->leader->parking.query == QUERY_IS_PRIVATE) {
+			watch_reader(g, file);
 		}
 		watch_writer(g, now);
 	} else {

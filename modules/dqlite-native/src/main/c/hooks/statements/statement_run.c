@@ -53,7 +53,7 @@ static int progress(void *unused)
 		return run->broken_off;
 	}
 	if (run->place == WRITE_ON_LOOP || run->holds_write_lock) {
-		return 0;
+		return run->place == ON_THREAD && private_query_breaks_off(current->leader, now - run->start);
 	}
 	if (!run->slow && run->nanoseconds + (now - run->start) > SLOW_AFTER) {
 		run->slow = true;
@@ -106,7 +106,7 @@ void statement_run_enter(struct gateway *g, enum run_place place)
 	run->start = uv_hrtime();
 	run->turn_start = run->start;
 	run->memory.budget = &g->config->memory_budget;
-	run->memory.user = is_reader(g) ? MEMORY_OF_READER : run->holds_write_lock ? MEMORY_OF_WRITER : MEMORY_OF_QUERY;
+	run->memory.user = is_reader(g) ? MEMORY_OF_READER : run->holds_write_lock || g->leader->parking.is_open ? MEMORY_OF_WRITER : MEMORY_OF_QUERY;
 	run->memory.conn = g->leader->conn;
 	run->memory.compiles = false;
 	memory_account_use(place == ON_THREAD ? &run->memory : NULL);

@@ -254,8 +254,7 @@ public final class RowLockCheck {
 	 * Measure clients for as long as one large transaction takes.
 	 * @param interval the least time between the beginnings of a client's transactions
 	 */
-	private static Measurement beside(Load large, Load small, int clients, Duration interval)
-			throws InterruptedException {
+	static Measurement beside(Load large, Load small, int clients, Duration interval) throws InterruptedException {
 		CountDownLatch ended = new CountDownLatch(1);
 		long start = System.nanoTime();
 		List<Latencies> times = Writers.inThreads(clients + 1, (client) -> () -> {

@@ -83,7 +83,7 @@ class RowLockSequenceTests {
 	@Test
 	void serialColumnTimesOutBehindTheWholeLock() throws Exception {
 		this.second.runs("commit");
-		this.first.runs("lock table item");
+		this.first.runs("select 1 for update");
 		try (SteppedClient impatient = new SteppedClient(node, "busyTimeout=100ms")) {
 			assertThat(impatient.answerTo(NEXT)).startsWith("40001").contains(this.first.name);
 		}

@@ -185,7 +185,7 @@ class RowLockTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "select 1 for update", "lock table account",
+	@ValueSource(strings = { "select 1 for update",
 			"with a as (delete from entry returning 1) select count(*) from a, account",
 			"alter table account add column note text", "create table other (a int)" })
 	void wholeLockWaitsForAllAndStopsNobodyMeanwhile(String sql) throws Exception {

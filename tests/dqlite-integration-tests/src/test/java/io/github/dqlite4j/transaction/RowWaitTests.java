@@ -140,7 +140,8 @@ class RowWaitTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			select pg_advisory_xact_lock(7) | FIRST | an advisory lock
 			select pg_advisory_xact_lock(7) | LATER | an advisory lock
-			lock table seat                 | LATER | the whole database
+			select 1 for update             | LATER | the whole database
+			lock table seat                 | LATER | all rows of seat
 			""")
 	void otherWaitsSayWhatTheyWereFor(String sql, Place place, String subject) throws Exception {
 		SteppedClient holder = client().runs(raise(1), "select pg_advisory_xact_lock(7)");

@@ -126,6 +126,9 @@ final class Interleaving implements AutoCloseable {
 			}
 			return pending() == 0;
 		});
+		for (Connection connection : this.connections) {
+			connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+		}
 		this.tags.clear();
 		Sql.execute(this.observer, this.subject.schema().toArray(String[]::new));
 		if (this.subject == Subject.COMMANDS) {
@@ -218,8 +221,20 @@ final class Interleaving implements AutoCloseable {
 			.filter((open) -> open.database().equals(this.database))
 			.toList();
 		List<OpenConnection> waiting = listed.stream().filter(OpenConnection::waitsForLock).toList();
+		if (waiting.stream().anyMatch((one) -> mayPassSoon(one, listed))) {
+			return -1;
+		}
 		long direct = waiting.stream().filter((one) -> !isBehindWholeLock(one, waiting)).count();
 		return (listed.stream().mapToLong(OpenConnection::waiters).sum() >= direct) ? waiting.size() : -1;
+	}
+
+	/**
+	 * A transaction that guards its tables takes turns with the others for a moment, and
+	 * takes as long to find a deadlock.
+	 */
+	private static boolean mayPassSoon(OpenConnection waiter, List<OpenConnection> listed) {
+		return waiter.stateAge().toMillis() < 500 && (waiter.statement().equals("BEGIN IMMEDIATE")
+				|| listed.stream().anyMatch((other) -> other.lock().equals("write")));
 	}
 
 	/**

@@ -13,8 +13,10 @@ import io.github.dqlite4j.protocol.Request;
  * or 0
  * @param followsProgress whether the time of a wait begins again whenever its holder does
  * something. A node of 80178aee ignores that
+ * @param tables whether its tables may stand in for the whole database. That node ignores
+ * this too
  */
-public record LockMode(Kind kind, Duration patience, long outer, boolean followsProgress) {
+public record LockMode(Kind kind, Duration patience, long outer, boolean followsProgress, Tables tables) {
 
 	private static final int FOLLOWS_PROGRESS = 8;
 
@@ -24,10 +26,17 @@ public record LockMode(Kind kind, Duration patience, long outer, boolean follows
 	public static final LockMode WHOLE = new LockMode(Kind.WHOLE, Duration.ZERO, 0, false);
 
 	/**
+	 * Create a mode without locks of tables.
+	 */
+	public LockMode(Kind kind, Duration patience, long outer, boolean followsProgress) {
+		this(kind, patience, outer, followsProgress, Tables.NONE);
+	}
+
+	/**
 	 * Return the request that tells the node.
 	 */
 	public Request request() {
-		return Request.rowLocks(this.kind.bits | (this.followsProgress ? FOLLOWS_PROGRESS : 0),
+		return Request.rowLocks(this.kind.bits | this.tables.bits | (this.followsProgress ? FOLLOWS_PROGRESS : 0),
 				this.patience.toMillis(), this.outer);
 	}
 
@@ -36,7 +45,36 @@ public record LockMode(Kind kind, Duration patience, long outer, boolean follows
 	 * goes on then.
 	 */
 	public LockMode withoutWait() {
-		return new LockMode(this.kind, Duration.ZERO, this.outer, false);
+		return new LockMode(this.kind, Duration.ZERO, this.outer, false, this.tables);
+	}
+
+	/**
+	 * How a transaction locks the tables that its statements open.
+	 */
+	public enum Tables {
+
+		/**
+		 * Not at all.
+		 */
+		NONE(0),
+
+		/**
+		 * Nobody else commits a change of them.
+		 */
+		GUARDED(16),
+
+		/**
+		 * The same, and it rather fails than shares one with a transaction that waits for
+		 * it.
+		 */
+		OWNED(48);
+
+		private final int bits;
+
+		Tables(int bits) {
+			this.bits = bits;
+		}
+
 	}
 
 	/**

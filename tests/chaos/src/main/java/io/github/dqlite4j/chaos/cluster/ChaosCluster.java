@@ -545,7 +545,8 @@ public final class ChaosCluster implements AutoCloseable {
 	 * @param database its name
 	 */
 	public void write(String database) {
-		repeat(database, LOCK_PATIENCE, "BEGIN", "LOCK TABLE fence", "UPDATE fence SET passed = passed + 1", "COMMIT");
+		repeat(database, LOCK_PATIENCE, "BEGIN", "SELECT 1 FOR UPDATE", "UPDATE fence SET passed = passed + 1",
+				"COMMIT");
 	}
 
 	/**

@@ -367,12 +367,14 @@ public final class Runner {
 		RowLocks locks = this.executor.transaction().rowLocks();
 		boolean outerSpares = locks.sparesDefinitions();
 		locks.setSparesDefinitions(RowLocks.mayDefine(statement) && !needsWholeLock(List.of(statement), call));
+		locks.setLocksTables(locks.sparesDefinitions() && WholeLock.locksTables(statement));
 		try {
 			return call.isObserved() ? call.observe(statement, List.<@Nullable Object[]>of(call.arguments()),
 					() -> dispatchGuarded(statement, call)) : dispatchGuarded(statement, call);
 		}
 		finally {
 			locks.setSparesDefinitions(outerSpares);
+			locks.setLocksTables(false);
 		}
 	}
 

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.definitions.routines.DoBlock;
 import io.github.dqlite4j.jdbc.internal.definitions.schemas.DdlTarget;
+import io.github.dqlite4j.jdbc.internal.execution.Atomically;
 import io.github.dqlite4j.jdbc.internal.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
@@ -60,6 +61,10 @@ final class WholeLock {
 				|| !executor.transaction().isUsable() || new WholeLock(executor, call).isNeededBy(text));
 	}
 
+	static boolean locksTables(SqlStatement statement) {
+		return statement.words().indexOf("LOCK") == 0;
+	}
+
 	private boolean isNeededBy(List<SqlStatement> text) throws SQLException {
 		for (SqlStatement statement : text) {
 			if (RowLocks.mayDefine(statement) && isNeededBy(statement)) {
@@ -77,6 +82,10 @@ final class WholeLock {
 		String verb = statement.words().isEmpty() ? "" : statement.words().get(0);
 		if (SETTINGS.contains(verb)) {
 			return false;
+		}
+		if (locksTables(statement)) {
+			// the transaction of a text begins before this can ask for its tables
+			return Atomically.isAlone(this.executor);
 		}
 		if (MAINTENANCE.contains(verb)) {
 			return !isTemporary(maintained(statement));

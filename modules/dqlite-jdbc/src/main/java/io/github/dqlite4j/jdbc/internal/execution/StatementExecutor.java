@@ -450,14 +450,12 @@ public final class StatementExecutor {
 		this.transaction.open(this.readOnly || snapshot || level == Connection.TRANSACTION_REPEATABLE_READ);
 		this.recording.start(this.readOnly, snapshot || locks || level >= Connection.TRANSACTION_REPEATABLE_READ);
 		recordForReplay();
-		if (this.recording.isIsolated()) {
-			this.transaction.rowLocks().requireWhole();
-		}
+		chooseLock(null, snapshot || locks);
 		if (locks) {
 			this.recording.lockedExplicitly();
 		}
 		if (!this.readOnly && !snapshot && (locks || level == Connection.TRANSACTION_SERIALIZABLE)) {
-			lock(true, deadline);
+			lock(false, deadline);
 		}
 	}
 
@@ -563,8 +561,11 @@ public final class StatementExecutor {
 		if (!this.transaction.isActive()) {
 			rowLocks.reset();
 		}
-		if (whole || this.isolation.effective() > Connection.TRANSACTION_READ_COMMITTED) {
+		if (whole) {
 			rowLocks.requireWhole();
+		}
+		if (!this.readOnly && this.isolation.effective() > Connection.TRANSACTION_READ_COMMITTED) {
+			rowLocks.requireTables();
 		}
 		if (statement != null) {
 			rowLocks.note(statement);

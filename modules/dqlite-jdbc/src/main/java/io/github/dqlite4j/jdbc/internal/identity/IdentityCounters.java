@@ -178,7 +178,7 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * the counter also has those of others.
 	 */
 	public long lastOwn(String schema, String table) throws SQLException {
-		Long own = (this.executor.transaction().rowLocks().isParkable() && schema.equals("main")) ? number(
+		Long own = (this.executor.transaction().rowLocks().mayHaveCompany() && schema.equals("main")) ? number(
 				"SELECT id FROM (SELECT dqlite_last_id(" + Quoting.literal(table) + ") AS id) WHERE id IS NOT NULL")
 				: null;
 		return (own != null) ? own : last(schema, table);

@@ -360,6 +360,7 @@ final class Failover {
 			next.fence(Objects.requireNonNull(this.session), this.sessions.timeouts().ofExchange(deadline));
 		}
 		this.session = next;
+		this.transaction.rowLocks().widenTables();
 		this.transaction.clock().present(next, true);
 		while (true) {
 			try {

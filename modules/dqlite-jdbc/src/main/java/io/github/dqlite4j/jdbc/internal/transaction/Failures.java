@@ -32,7 +32,7 @@ public final class Failures {
 	 * @return the exception to throw
 	 */
 	public SQLException failed(EngineException ex, Deadline deadline) {
-		SQLException refused = this.sessions.timeouts().refused(ex);
+		SQLException refused = refused(ex);
 		this.transaction.recording().failed(ex);
 		this.transaction.rowLocks().failed();
 		return switch (ex.kind()) {
@@ -53,6 +53,18 @@ public final class Failures {
 			case STATEMENT -> (ex.code() == Reservation.LOST) ? this.transaction.broken(refused) : refused;
 			default -> this.transaction.broken(refused);
 		};
+	}
+
+	/**
+	 * Return the exception for what the node has refused. Where a higher isolation level
+	 * deadlocks here, PostgreSQL reports a serialization failure.
+	 */
+	SQLException refused(EngineException ex) {
+		return (ex.code() == FailureKind.DEADLOCK_CODE && this.transaction.recording().isIsolated()) ? SqlExceptions
+			.restart("while it paused or waited, another transaction began to write, and each needs "
+					+ "the end of the other. To keep all writers out, begin with SELECT 1 FOR UPDATE. The node said",
+					ex)
+				: this.sessions.timeouts().refused(ex);
 	}
 
 	/**

@@ -347,7 +347,10 @@ public final class Nesting {
 					+ "so that updates could be lost or made twice. The bundled engine can";
 		}
 		try {
-			// this also receives the rest of an open result
+			if (this.transaction.rowLocks().widenTables()) {
+				this.transaction.rowLocks().present(exchanges.session(), deadline);
+			}
+			// this also receives the rest of an open result, and waits for the whole lock
 			RowCounters.Values values = this.counters.read(exchanges);
 			refusal = tryToLeave(exchanges);
 			this.counters.restore(values, exchanges);

@@ -108,7 +108,7 @@ public final class Retry {
 					busy = this.sessions.timeouts().beginLockWait();
 				}
 				session.limitLockWait(busy, this.sessions.timeouts().ofExchange(deadline));
-				if (commits || this.transaction.hasPermit()) {
+				if (commits || this.transaction.hasPermit() || this.transaction.rowLocks().guardsReads()) {
 					this.transaction.rowLocks().present(session, deadline);
 				}
 				this.transaction.clock().present(session, this.transaction.isActive());
@@ -299,7 +299,7 @@ public final class Retry {
 				return (this.transaction.isBegun() && !commits) ? this.transaction.broken(timeout) : timeout;
 			}
 			return (this.transaction.isBegun() && !commits) ? this.transaction.failures().failed(refused, deadline)
-					: this.sessions.timeouts().refused(refused);
+					: this.transaction.failures().refused(refused);
 		}
 		if (commits && !FailureKind.of(failure).isNotExecuted()) {
 			return SqlExceptions.outcomeUnknown(inside ? "the COMMIT" : "the write", failure);

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * for the whole database: others have written between its statements, and a repetition
  * could give other values. All further transactions of its thread are its family, which
  * the node keeps from waiting for each other.
+ * <p>
+ * The higher isolation levels and LOCK TABLE only need their tables. The driver treats
+ * that as the whole lock, because nobody else can change what they have read. The node
+ * may park them all the same, until something {@linkplain #requireWhole needs all}.
  */
 public final class RowLocks {
 
@@ -39,6 +43,10 @@ public final class RowLocks {
 	private boolean migrating;
 
 	private boolean needsWhole;
+
+	private boolean needsTables;
+
+	private boolean locksTables;
 
 	private boolean sparesDefinitions;
 
@@ -89,6 +97,7 @@ public final class RowLocks {
 	 */
 	public void reset() {
 		this.needsWhole = false;
+		this.needsTables = false;
 		this.parkable = false;
 		this.hasFailed = false;
 		this.outer = null;
@@ -103,12 +112,54 @@ public final class RowLocks {
 	}
 
 	/**
+	 * Keep other writers out of the tables that the transaction uses from now on.
+	 */
+	public void requireTables() {
+		this.needsTables = true;
+	}
+
+	/**
+	 * Give up the difference between its tables and the whole database, for work that
+	 * must be alone there.
+	 * @return whether the node must still be told
+	 */
+	boolean widenTables() {
+		boolean widens = hasOnlyTables();
+		this.needsWhole |= this.needsTables;
+		return widens;
+	}
+
+	/**
+	 * Return whether the node must know the mode before a statement that does not write.
+	 */
+	boolean guardsReads() {
+		return hasOnlyTables() && this.transaction.isActive();
+	}
+
+	private boolean hasOnlyTables() {
+		return this.needsTables && !this.needsWhole && areOffered();
+	}
+
+	private boolean needsMoreThanRows() {
+		return this.needsWhole || this.needsTables;
+	}
+
+	/**
+	 * Set whether the running statement is a LOCK TABLE that only needs its tables.
+	 */
+	public void setLocksTables(boolean locks) {
+		this.locksTables = locks;
+	}
+
+	/**
 	 * Note the next statement.
 	 */
 	public void note(SqlStatement statement) {
+		this.needsTables |= this.locksTables;
 		this.needsWhole |= this.migrating || this.transaction.actions().needWholeLock()
 				|| !this.sparesDefinitions && mayDefine(statement)
-				|| statement.has(SqlStatement.Trait.LOCKS_ROWS) && !statement.has(SqlStatement.Trait.NAMES_LOCKS);
+				|| !this.locksTables && statement.has(SqlStatement.Trait.LOCKS_ROWS)
+						&& !statement.has(SqlStatement.Trait.NAMES_LOCKS);
 	}
 
 	/**
@@ -168,6 +219,13 @@ public final class RowLocks {
 		return this.parkable;
 	}
 
+	/**
+	 * Return whether others may have written since the transaction has first done so.
+	 */
+	public boolean mayHaveCompany() {
+		return this.parkable || this.needsTables && areOffered();
+	}
+
 	boolean isInner() {
 		return this.outer != null;
 	}
@@ -187,8 +245,11 @@ public final class RowLocks {
 		}
 		Session outerOwn = (this.outer != null) ? this.outer.session : null;
 		this.outerSession = (outerOwn != null) ? outerOwn.id() : 0;
-		this.parkable = this.outer != null
-				|| areOffered() && !this.needsWhole && !this.migrating && !isNested && (mayJoin || family.isEmpty());
+		this.parkable = this.outer != null || areOffered() && !needsMoreThanRows() && !this.migrating && !isNested
+				&& (mayJoin || family.isEmpty());
+		if (isNested) {
+			widenTables();
+		}
 	}
 
 	/**
@@ -197,7 +258,7 @@ public final class RowLocks {
 	 */
 	@Nullable LockMode briefMode(Deadline deadline) {
 		boolean writes = this.transaction.hasPermit() || this.transaction.isAside();
-		if (!areOffered() || this.needsWhole || this.migrating || writes && !this.parkable
+		if (!areOffered() || needsMoreThanRows() || this.migrating || writes && !this.parkable
 				|| Writers.holdsWhole(Thread.currentThread())) {
 			return null;
 		}
@@ -278,7 +339,7 @@ public final class RowLocks {
 	 */
 	void present(Session writer, Deadline deadline) throws IOException, EngineException {
 		this.session = writer;
-		if (this.needsWhole && this.membership != null && this.holding == null) {
+		if (needsMoreThanRows() && this.membership != null && this.holding == null) {
 			this.holding = Writers.holdWhole();
 		}
 		writer.lockAs(mode(), this.sessions.timeouts().ofExchange(deadline));
@@ -286,11 +347,14 @@ public final class RowLocks {
 
 	LockMode mode() {
 		boolean followsProgress = this.followsProgress && this.sessions.timeouts().hasDefaultLockWait();
+		LockMode.Tables tables = !hasOnlyTables() ? LockMode.Tables.NONE
+				: this.locksTables ? LockMode.Tables.OWNED : LockMode.Tables.GUARDED;
+		Duration patience = mayHaveCompany() ? this.sessions.timeouts().busy() : Duration.ZERO;
 		if (!this.parkable) {
-			return new LockMode(LockMode.Kind.WHOLE, Duration.ZERO, 0, followsProgress && areOffered());
+			return new LockMode(LockMode.Kind.WHOLE, patience, 0, followsProgress && areOffered(), tables);
 		}
-		return new LockMode(this.needsWhole ? LockMode.Kind.EXCLUSIVE : LockMode.Kind.ROWS,
-				this.sessions.timeouts().busy(), this.outerSession, followsProgress);
+		return new LockMode(needsMoreThanRows() ? LockMode.Kind.EXCLUSIVE : LockMode.Kind.ROWS, patience,
+				this.outerSession, followsProgress, tables);
 	}
 
 }

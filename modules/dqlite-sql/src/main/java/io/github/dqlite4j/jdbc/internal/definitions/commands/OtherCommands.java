@@ -8,6 +8,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.steps.Refusals;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.steps.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * Runs the statements of which the parser only reads the first words, such as GRANT and
@@ -37,11 +38,33 @@ public final class OtherCommands {
 			return SchemaChange.NOTHING;
 		}
 		return switch (command) {
-			// takes the write lock of the whole database
-			case "LOCK" -> (session) -> session.query("SELECT 1 FOR UPDATE");
+			case "LOCK" -> (session) -> lock(session, sql);
 			case "DROP DATABASE" -> (session) -> requireEmpty(session, sql);
 			default -> throw Refusals.of(command, sql);
 		};
+	}
+
+	/**
+	 * Take the write lock, and open each table. A node that lets other writers in keeps
+	 * them out of those.
+	 */
+	private static void lock(SchemaSession session, String sql) throws SQLException {
+		session.query("SELECT 1 FOR UPDATE");
+		SqlTokens tokens = new SqlTokens(sql);
+		tokens.skip("LOCK");
+		tokens.skipAny(Set.of("TABLE", "TABLES"));
+		do {
+			tokens.skip("ONLY");
+			int start = tokens.start();
+			if (tokens.takeQualifiedName().isEmpty()) {
+				throw Refusals.unsupported(Place.shown(sql), "name a table, as in LOCK TABLE account");
+			}
+			session.query("SELECT 1 FROM " + tokens.since(start) + " LIMIT 0");
+			while (!tokens.isAtEndOfItem()) {
+				tokens.skipOne();
+			}
+		}
+		while (tokens.skip(','));
 	}
 
 	/**
