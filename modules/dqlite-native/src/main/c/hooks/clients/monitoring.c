@@ -48,7 +48,8 @@ static const char *state_of(const struct gateway *g, struct file_state file)
 	if (client_is_waiting(g)) {
 		return lock_queue_awaits_turn(g->leader) ? "waiting for its turn" : "waiting for lock";
 	}
-	if (file.is_committing || g->client.large_commit != NULL || (g->leader->exec != NULL && g->leader->exec->commit.state == COMMIT_WAITS)) {
+	const enum commit_state wait = g->leader->parking.query == QUERY_IS_PRIVATE ? COMMIT_HOLDS_BACK : COMMIT_WAITS;
+	if (file.is_committing || g->client.large_commit != NULL || (g->leader->exec != NULL && g->leader->exec->commit.state == wait)) {
 		return "committing";
 	}
 	return client_is_sending(g) ? "sending" : "running";

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -88,6 +89,35 @@ class RandomIsolationTests {
 		}
 		assertThat(this.numbers).hasValueGreaterThan(TRANSACTIONS / 2);
 		assertThat(this.movesInPauses).hasPositiveValue();
+	}
+
+	/**
+	 * Each first update overwrites a commit that is still pending. The second row of that
+	 * commit is only read behind the first part of the result.
+	 */
+	@Test
+	void largeResultHasAllOfTheCommitThatItsTransactionFollows() throws Exception {
+		Sql.execute(node.url(), "create table pair (id int primary key, n int)",
+				"insert into pair values (1, 0), (2, 0)");
+		Callable<Boolean> client = () -> {
+			try (Connection connection = connect()) {
+				for (int i = 0; i < 5 * TRANSACTIONS; i++) {
+					Sql.execute(connection, "/* verbatim */ update pair set n = n + 1 where id = 1");
+					assertThat(Sql.rows(connection, """
+							/* verbatim */ select iif(key < 3, hex(zeroblob(70000)),
+							(select sum(n * (3 - 2 * id)) from pair)) from json_each('[0, 0, 0, 0]')""").getLast())
+						.isEqualTo("1");
+					Sql.execute(connection, "update pair set n = n + 1 where id = 2");
+					connection.commit();
+				}
+			}
+			return true;
+		};
+		try (ExecutorService threads = Executors.newCachedThreadPool()) {
+			for (Future<Boolean> result : threads.invokeAll(Collections.nCopies(4, client))) {
+				result.get();
+			}
+		}
 	}
 
 	private boolean count(int level, Random random) throws SQLException {

@@ -83,7 +83,7 @@ class TableLockTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			lock table account, missing | 42P01
-			lock table                  | 0A000
+			lock table                  | 42000
 			""")
 	void tableLockNeedsATable(String sql, String state) throws Exception {
 		assertThat(client().answerTo(sql)).startsWith(state);
