@@ -54,9 +54,13 @@ final class LockHolders {
 	}
 
 	static boolean isIdleInThisProcess(List<OpenConnection> listed, String database, Duration time) {
-		return among(listed, database).anyMatch((open) -> open.client().contains(Introduction.PROCESS + ",")
+		return among(listed, database).anyMatch((open) -> isOfThisProcess(open)
 				&& (open.state().equals("idle in transaction") || open.state().equals("stepped aside"))
 				&& open.stateAge().compareTo(time) >= 0);
+	}
+
+	static boolean isOfThisProcess(OpenConnection open) {
+		return open.client().contains(Introduction.PROCESS + ",");
 	}
 
 	private static Stream<OpenConnection> among(List<OpenConnection> listed, String database) {

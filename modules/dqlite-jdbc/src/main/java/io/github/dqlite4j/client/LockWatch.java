@@ -2,7 +2,7 @@ package io.github.dqlite4j.client;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +11,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.client.internal.BlockedWriters;
+import io.github.dqlite4j.client.internal.BlockedWriters.Report;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.internal.ResponseWait;
 import io.github.dqlite4j.client.leader.LeaderSearch;
@@ -32,9 +33,12 @@ final class LockWatch {
 	private static final Logger logger = LoggerFactory.getLogger(LockWatch.class);
 
 	/**
-	 * When to ask first, and how often. The log of slow statements needs shorter times.
+	 * When to ask first, and how often. The log of slow statements needs shorter times,
+	 * and so does a pool whose borrowers wait.
 	 */
 	private static final long INTERVAL_NANOS = BlockedWriters.INTERVAL.toNanos();
+
+	private static final long MOMENT_NANOS = BlockedWriters.MOMENT.toNanos();
 
 	private final Cluster cluster;
 
@@ -49,6 +53,8 @@ final class LockWatch {
 	private final Lock lock = new ReentrantLock();
 
 	private boolean asking;
+
+	private boolean hasFailed;
 
 	private long askAgainAt = System.nanoTime();
 
@@ -65,7 +71,8 @@ final class LockWatch {
 	 * Note that a request has no response yet. This does not wait for the node.
 	 */
 	void awaitingResponse(NodeConnection connection, long since, long now) {
-		if (now - since < this.patienceNanos || !connection.isBundledEngine() || this.cluster.isReader()) {
+		boolean isUrgent = now - since >= MOMENT_NANOS && BlockedWriters.borrowersWait();
+		if (now - since < this.patienceNanos && !isUrgent || !connection.isBundledEngine() || this.cluster.isReader()) {
 			return;
 		}
 		this.lock.lock();
@@ -77,7 +84,7 @@ final class LockWatch {
 				wait.countedUntil = since;
 				wait.over = false;
 			}
-			if (!wait.over && !this.asking && now - this.askAgainAt >= 0) {
+			if (!wait.over && !this.asking && (now - this.askAgainAt >= 0 || isUrgent && !this.hasFailed)) {
 				this.asking = true;
 				LeaderSearch.inBackground(() -> ask(connection.address()));
 			}
@@ -102,34 +109,43 @@ final class LockWatch {
 	}
 
 	/**
-	 * Return for how long the holder has had the lock, if a request waits for it.
+	 * Return what the pools should know, if a request waits for a holder.
 	 */
-	private Optional<Duration> answered(NodeAddress node, @Nullable List<OpenConnection> listed, long askedAt) {
+	private Optional<Report> answered(NodeAddress node, @Nullable List<OpenConnection> listed, long askedAt) {
 		this.lock.lock();
 		try {
 			this.asking = false;
+			this.hasFailed = listed == null;
 			this.askAgainAt = askedAt + ((listed != null) ? this.pauseNanos : INTERVAL_NANOS);
-			List<Duration> lockAges = new ArrayList<>();
+			if (listed == null) {
+				return Optional.empty();
+			}
+			Map<NodeConnection, Duration> lockAges = new HashMap<>();
 			this.waits.forEach((connection, wait) -> {
-				if (listed != null && !wait.over && askedAt - wait.since >= 0 && connection.address().equals(node)) {
-					count(connection, wait, listed, askedAt).ifPresent(lockAges::add);
+				if (!wait.over && askedAt - wait.since >= 0 && connection.address().equals(node)) {
+					count(connection, wait, listed, askedAt).ifPresent((age) -> lockAges.put(connection, age));
 				}
 			});
-			return lockAges.stream().max(Duration::compareTo);
+			boolean arePatient = lockAges.keySet().stream().allMatch(NodeConnection::isPatient);
+			double own = listed.stream().filter(LockHolders::isOfThisProcess).count();
+			return lockAges.values()
+				.stream()
+				.max(Duration::compareTo)
+				.map((age) -> new Report(age, arePatient, own / listed.size()));
 		}
 		finally {
 			this.lock.unlock();
 		}
 	}
 
-	private static Optional<Duration> count(NodeConnection connection, Wait wait, List<OpenConnection> listed,
-			long askedAt) {
+	private Optional<Duration> count(NodeConnection connection, Wait wait, List<OpenConnection> listed, long askedAt) {
 		String address = connection.localAddress();
 		OpenConnection own = listed.stream()
 			.filter((open) -> open.waitsForLock() && open.comesFrom(address))
 			.findFirst()
 			.orElse(null);
-		wait.over = own == null;
+		// a request that a pool has made us ask about early may still come to its wait
+		wait.over = own == null && askedAt - wait.since >= this.patienceNanos;
 		if (own != null) {
 			long nanos = askedAt - wait.countedUntil;
 			wait.nanos += nanos;

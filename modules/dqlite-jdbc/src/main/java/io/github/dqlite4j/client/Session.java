@@ -218,6 +218,7 @@ public final class Session implements Closeable {
 			if (hasRowLocks() && !mode.equals(this.lockMode)) {
 				expect(Response.Empty.class, exchange(mode.request(), deadline));
 				this.lockMode = mode;
+				this.connection.setPatient(mode.followsProgress());
 			}
 		}
 		catch (IOException ex) {

@@ -213,7 +213,7 @@ public final class WriteQueue {
 	private void reportHolder() {
 		if (!this.overtaking) {
 			Duration age = Duration.ofMillis(Objects.requireNonNull(this.holder).ageMillis());
-			LeaderSearch.inBackground(() -> BlockedWriters.report(age));
+			LeaderSearch.inBackground(() -> BlockedWriters.report(new BlockedWriters.Report(age, false, 0)));
 		}
 	}
 

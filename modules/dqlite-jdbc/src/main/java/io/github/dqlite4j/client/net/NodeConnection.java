@@ -95,6 +95,8 @@ public final class NodeConnection implements Closeable {
 
 	private volatile boolean writing;
 
+	private volatile boolean patient;
+
 	private volatile boolean closed;
 
 	private volatile boolean bundledEngine;
@@ -511,6 +513,17 @@ public final class NodeConnection implements Closeable {
 	 */
 	public boolean isIdleWhileWriting() {
 		return this.writing && this.waitingSince.get() == IDLE;
+	}
+
+	/**
+	 * Set whether the node lets its requests wait for a lock while the holder works.
+	 */
+	public void setPatient(boolean patient) {
+		this.patient = patient;
+	}
+
+	public boolean isPatient() {
+		return this.patient;
 	}
 
 	public @Nullable LongWriteLog longWrites() {

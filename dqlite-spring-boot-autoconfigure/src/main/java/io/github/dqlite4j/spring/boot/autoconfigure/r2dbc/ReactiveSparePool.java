@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.r2dbc.internal.LockHolders;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.InjectedBeans;
@@ -66,10 +67,10 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 			warn(name, "the settings of a pool that the application builds can't be read");
 			return bean;
 		}
-		SpareLoans loans = new SpareLoans(name, pool.getMetrics().orElseThrow().getMaxAllocatedSize());
+		SpareLoans loans = new SpareLoans(name, pool.getMetrics().orElseThrow().getMaxAllocatedSize(), 1);
 		Map<Part, ConnectionPool> copies = new EnumMap<>(Part.class);
 		for (Part part : Part.values()) {
-			copies.put(part, emptyCopy(pool, properties.getPool(), loans.size(part)));
+			copies.put(part, emptyCopy(pool, properties.getPool(), part, loans.size(part)));
 		}
 		ReactiveLender lender = new ReactiveLender(pool, copies, loans, holders);
 		this.spares.put(bean, lender);
@@ -106,12 +107,16 @@ final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, Prio
 				&& method.getDeclaringClass().getPackageName().equals(R2dbcProperties.class.getPackageName());
 	}
 
-	private static ConnectionPool emptyCopy(ConnectionPool pool, R2dbcProperties.Pool settings, int maxSize) {
+	private static ConnectionPool emptyCopy(ConnectionPool pool, R2dbcProperties.Pool settings, Part part,
+			int maxSize) {
 		ConnectionPoolConfiguration.Builder copy = ConnectionPoolConfiguration.builder(pool.unwrap())
 			.initialSize(0)
 			.maxSize(maxSize);
 		PropertyMapper map = PropertyMapper.get();
-		map.from(settings.getMaxIdleTime()).to(copy::maxIdleTime);
+		Stream.of(settings.getMaxIdleTime(), part.longestIdle())
+			.filter((time) -> time != null && !time.isNegative())
+			.min(Duration::compareTo)
+			.ifPresent(copy::maxIdleTime);
 		map.from(settings.getMaxLifeTime()).to(copy::maxLifeTime);
 		Duration wait = settings.getMaxAcquireTime();
 		copy.maxAcquireTime((wait == null || wait.isNegative() || wait.isZero()) ? SpareLoans.LONGEST_WAIT : wait);

@@ -7,7 +7,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
@@ -15,6 +17,7 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.BlockedWriters;
+import io.github.dqlite4j.client.internal.BlockedWriters.Report;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.jdbc.DqliteConnection;
@@ -47,6 +50,7 @@ import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfigu
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
@@ -125,6 +129,104 @@ class BlockedWriterTests {
 		});
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "select 1 for update", "update note set id = 0" })
+	void readsGoOnBehindAHundredWriters(String lock) throws SQLException {
+		Sql.execute(this.url, "insert into note values (0)");
+		runner().run((context) -> {
+			DataSource pool = context.getBean(DataSource.class);
+			List<Future<Integer>> writes;
+			try (Connection holder = DriverManager.getConnection(this.url)) {
+				holder.setClientInfo(DqliteConnection.MAY_IDLE, "true");
+				holder.setAutoCommit(false);
+				Sql.execute(holder, lock);
+				writes = start(100, (id) -> new JdbcTemplate(pool).update("update note set id = 0"));
+				Awaiting.until("all writers wait for the lock", () -> waitingForLock() == 100);
+				assertThat(this.threads.submit(() -> count(pool)).get()).isOne();
+				holder.commit();
+			}
+			assertEachChangesARow(writes);
+		});
+	}
+
+	/**
+	 * No holder keeps the row for long. Only with the default timeout can further writers
+	 * wait without harm.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "5s, true", "9m, false" })
+	void readsPassAQueueThatMovesIfItsWritersCannotTimeOut(String timeout, boolean passes) throws SQLException {
+		Sql.execute(this.url, "insert into note values (0)");
+		runner()
+			.withPropertyValues("spring.datasource.dqlite.busy-timeout=" + timeout,
+					"spring.datasource.hikari.maximum-pool-size=2")
+			.run((context) -> {
+				DataSource pool = context.getBean(DataSource.class);
+				CountDownLatch fiveTurns = new CountDownLatch(5);
+				AtomicBoolean hurry = new AtomicBoolean();
+				List<Future<Integer>> writes = start(WRITERS, (id) -> {
+					try (Connection connection = pool.getConnection()) {
+						connection.setAutoCommit(false);
+						Sql.execute(connection, "update note set id = 0");
+						Awaiting.holdsWithin(Duration.ofMillis(400), hurry::get);
+						connection.commit();
+						fiveTurns.countDown();
+						return 1;
+					}
+				});
+				if (passes) {
+					Awaiting.until("the overflow is open, or all writers are done",
+							() -> waitingForLock() > 2 || writes.stream().allMatch(Future::isDone));
+					assertThat(count(pool)).isOne();
+					assertThat(writes).filteredOn(Future::isDone).hasSizeLessThan(WRITERS / 2);
+				}
+				else {
+					fiveTurns.await();
+					assertThat(waitingForLock()).isLessThanOrEqualTo(2);
+				}
+				hurry.set(true);
+				assertEachChangesARow(writes);
+			});
+	}
+
+	/**
+	 * HikariCP connects on one thread, so a reader would wait for the connection of each
+	 * writer before it. Here the first of those takes until the read is done.
+	 */
+	@Test
+	void readDoesNotWaitWhileTheOverflowConnectsForAWriter() {
+		AtomicBoolean delaysNext = new AtomicBoolean();
+		AtomicBoolean hasRead = new AtomicBoolean();
+		DataSource slow = new DriverManagerDataSource(this.url + "?busyTimeout=540000") {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				if (delaysNext.getAndSet(false)) {
+					Awaiting.until("the read is done", hasRead::get);
+				}
+				return super.getConnection();
+			}
+
+		};
+		runner().withPropertyValues("spring.datasource.hikari.maximum-pool-size=5").run((context) -> {
+			HikariDataSource pool = context.getBean(HikariDataSource.class);
+			pool.setDataSource(slow);
+			assertThat(count(pool)).isZero();
+			Awaiting.until("the pool has connected", () -> pool.getHikariPoolMXBean().getTotalConnections() == 5);
+			List<Future<Integer>> writes;
+			try (Connection holder = DriverManager.getConnection(this.url)) {
+				lock(holder);
+				delaysNext.set(true);
+				writes = start(6, (id) -> insert(pool, id));
+				Awaiting.until("the overflow connects", () -> !delaysNext.get());
+				assertThat(this.threads.submit(() -> count(pool)).get()).isZero();
+				hasRead.set(true);
+				holder.commit();
+			}
+			assertAllSucceed(writes);
+		});
+	}
+
 	@Test
 	void connectionsAreBoundedAndFurtherWritersWaitForThePool() {
 		runner().run((context) -> {
@@ -132,10 +234,10 @@ class BlockedWriterTests {
 			List<Future<Integer>> writes;
 			try (Connection holder = DriverManager.getConnection(this.url)) {
 				lock(holder);
-				writes = start(92, (id) -> insert(pool, id));
-				Awaiting.until("72 writers wait for the lock, and 20 for the pool", () -> waitingForLock() == 72
+				writes = start(148, (id) -> insert(pool, id));
+				Awaiting.until("128 writers wait for the lock, and 20 for the pool", () -> waitingForLock() == 128
 						&& pool.getHikariPoolMXBean().getThreadsAwaitingConnection() == 20);
-				assertThat(Awaiting.holdsWithin(Duration.ofSeconds(2), () -> waitingForLock() > 72)).isFalse();
+				assertThat(Awaiting.holdsWithin(Duration.ofSeconds(2), () -> waitingForLock() > 128)).isFalse();
 				assertThat(pool.getHikariPoolMXBean().getTotalConnections()).isEqualTo(10);
 				holder.commit();
 			}
@@ -165,18 +267,20 @@ class BlockedWriterTests {
 					assertThat(this.threads.submit(() -> count(pool)).get()).isZero();
 					holder.commit();
 				}
-				for (Future<Integer> write : writes) {
-					assertThat(write.get()).isOne();
-				}
+				assertEachChangesARow(writes);
 			});
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "10, 499, false", "10, 500, true", "4, 1000, false", "4, 1250, true" })
-	void queueThatMovesInTimeIsNotBlocked(int poolSize, int lockMillis, boolean blocked) {
-		try (PoolQueue queue = new PoolQueue(new SpareLoans("pool", poolSize), poolSize, () -> poolSize)) {
-			BlockedWriters.report(Duration.ofMillis(lockMillis));
-			assertThat(queue.enter(this, () -> true).asksPool()).isNotEqualTo(blocked);
+	@CsvSource({ "10, 99, true, 1, 0", "10, 100, true, 1, 32", "10, 499, true, 0.5, 11", "10, 499, true, 0.1, 0",
+			"10, 499, false, 1, 0", "10, 500, false, 1, 118", "10, 500, true, 0.75, 86", "10, 500, true, 0.1, 62",
+			"4, 1000, false, 0, 0", "4, 1250, false, 0, 44", "50, 100, true, 1, 182" })
+	void overflowHasItsShareOfWhatTheLeaderCanKeepWaiting(int poolSize, int lockMillis, boolean patient, double share,
+			int room) {
+		try (PoolQueue queue = new PoolQueue(new SpareLoans("pool", poolSize, 1), poolSize, () -> poolSize)) {
+			BlockedWriters.report(new Report(Duration.ofMillis(lockMillis), patient, share));
+			assertThat(queue.room(false)).isEqualTo(room);
+			assertThat(queue.enter(this, () -> true).asksPool()).isEqualTo(room == 0);
 		}
 	}
 
@@ -218,10 +322,14 @@ class BlockedWriterTests {
 		})).toList();
 	}
 
-	private void assertAllSucceed(List<Future<Integer>> writes) throws Exception {
+	private static void assertEachChangesARow(List<Future<Integer>> writes) throws Exception {
 		for (Future<Integer> write : writes) {
 			assertThat(write.get()).isOne();
 		}
+	}
+
+	private void assertAllSucceed(List<Future<Integer>> writes) throws Exception {
+		assertEachChangesARow(writes);
 		assertThat(Sql.number(this.url, "select count(*) from note")).isEqualTo(writes.size() + 1);
 	}
 

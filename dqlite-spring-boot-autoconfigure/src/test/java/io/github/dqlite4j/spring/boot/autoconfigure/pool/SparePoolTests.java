@@ -199,12 +199,14 @@ class SparePoolTests {
 			pool.setMaximumPoolSize(3);
 			pool.setConnectionTimeout(0);
 			ConnectionPool.Bounded adapter = (ConnectionPool.Bounded) ConnectionPools.of(pool);
-			CopySettings settings = new CopySettings("-spare", 2, false, Duration.ofMillis(Integer.MAX_VALUE));
+			CopySettings settings = new CopySettings("-spare", 2, false, Duration.ofMillis(Integer.MAX_VALUE),
+					Duration.ofSeconds(20));
 			try (HikariDataSource copy = (HikariDataSource) adapter.copy(settings).pool();
 					Connection connection = copy.getConnection()) {
 				assertThat(rows(connection, "select * from note")).isEmpty();
 				assertThat(copy.getMaximumPoolSize()).isEqualTo(2);
 				assertThat(copy.getMinimumIdle()).isZero();
+				assertThat(copy.getIdleTimeout()).isEqualTo(20_000);
 				assertThat(copy.getConnectionTimeout()).isEqualTo(pool.getConnectionTimeout());
 			}
 		}

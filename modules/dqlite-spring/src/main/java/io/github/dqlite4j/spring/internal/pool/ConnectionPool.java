@@ -84,6 +84,15 @@ public interface ConnectionPool {
 		}
 
 		/**
+		 * Return whether the pool opens one connection after the other, however many
+		 * borrowers wait.
+		 * @return whether several copies connect faster than one
+		 */
+		default boolean connectsOneByOne() {
+			return false;
+		}
+
+		/**
 		 * Create a pool like this one, but without meters or MBeans.
 		 * @param settings what else differs
 		 * @return the new pool, which the caller closes
@@ -114,8 +123,11 @@ public interface ConnectionPool {
 	 * @param keepsIdle whether it keeps as many idle connections as the pool, or only
 	 * connects on demand
 	 * @param longestWait how long borrowers wait if the pool has no limit for that
+	 * @param longestIdle when to close an unused connection, if the library would keep
+	 * many for minutes; {@code null} to do as the pool does
 	 */
-	record CopySettings(String suffix, int maxSize, boolean keepsIdle, Duration longestWait) {
+	record CopySettings(String suffix, int maxSize, boolean keepsIdle, Duration longestWait,
+			@Nullable Duration longestIdle) {
 	}
 
 }

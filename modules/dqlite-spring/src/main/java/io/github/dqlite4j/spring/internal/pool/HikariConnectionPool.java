@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.internal.pool;
 
 import java.lang.reflect.Field;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 
@@ -94,6 +95,14 @@ record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool.Bou
 		return this.pool.getMaximumPoolSize();
 	}
 
+	/**
+	 * One thread connects, and it sleeps for 30 ms after each connection.
+	 */
+	@Override
+	public boolean connectsOneByOne() {
+		return true;
+	}
+
 	@Override
 	public Bounded copy(CopySettings settings) {
 		HikariDataSource copy = new HikariDataSource();
@@ -105,6 +114,10 @@ record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool.Bou
 		}
 		else if (copy.getMinimumIdle() < 0) {
 			copy.setMinimumIdle(maxSize());
+		}
+		Duration longestIdle = settings.longestIdle();
+		if (longestIdle != null && (copy.getIdleTimeout() == 0 || copy.getIdleTimeout() > longestIdle.toMillis())) {
+			copy.setIdleTimeout(longestIdle.toMillis());
 		}
 		// how HikariCP stores a timeout of 0
 		if (copy.getConnectionTimeout() == Integer.MAX_VALUE) {

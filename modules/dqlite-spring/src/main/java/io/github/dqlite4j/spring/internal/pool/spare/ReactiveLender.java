@@ -67,7 +67,7 @@ public final class ReactiveLender {
 		List<Object> resources = new ArrayList<>(context.getResources().values());
 		Mono<Connection> borrowed = (!holdsWriteLock && !this.held.containsKey(context)) ? borrowFirst(context)
 				: borrowSpare(this.loans.begin(context, this.holders.holdsWholeLock(subscriber),
-						holdsWriteLock || this.queue.writersAreBlocked()));
+						this.queue.room(holdsWriteLock)));
 		return borrowed.map((connection) -> {
 			this.held.merge(context, 1, Integer::sum);
 			return new ContextConnection(connection, resources,

@@ -2,12 +2,13 @@ package io.github.dqlite4j.spring.internal.pool.spare;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
-import io.github.dqlite4j.client.internal.BlockedWriters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * While one holder keeps the writers waiting, the overflow makes up for the connections
  * that they occupy, in the pool or in the shared part. It is only chosen if it has room,
- * so nobody waits for its users.
+ * so nobody waits for its users. {@link PoolQueue} says how much room that is.
  */
 public final class SpareLoans {
 
@@ -48,23 +49,27 @@ public final class SpareLoans {
 
 	private final int poolSize;
 
+	private final int overflowCopies;
+
 	/**
 	 * Create the loans of a spare pool.
 	 * @param name the bean name of the application's pool
 	 * @param poolSize its maximum size
+	 * @param overflowCopies among how many copies the overflow is divided
 	 */
-	public SpareLoans(String name, int poolSize) {
+	public SpareLoans(String name, int poolSize, int overflowCopies) {
 		this.name = name;
 		this.poolSize = poolSize;
+		this.overflowCopies = overflowCopies;
 	}
 
 	/**
-	 * Return the maximum size of a part.
+	 * Return the maximum size of each copy of a part.
 	 */
 	public int size(Part part) {
 		return switch (part) {
 			case SHARED -> (int) Math.min(2L * this.poolSize, Integer.MAX_VALUE);
-			case OVERFLOW -> (int) Math.min(3L * this.poolSize + BlockedWriters.MOST_PATIENT, Integer.MAX_VALUE);
+			case OVERFLOW -> Math.ceilDiv(PoolQueue.roomBehindOneHolder(this.poolSize, 1), this.overflowCopies);
 			case RESERVE, WRITER -> Math.max(this.poolSize, LEAST_DEPTH);
 		};
 	}
@@ -73,16 +78,13 @@ public final class SpareLoans {
 	 * Choose a part for a borrower that holds a connection or the write lock, and count
 	 * it as its user from now on.
 	 * @param holdsWholeLock whether it keeps all other writers out
-	 * @param writersAreBlocked whether the users of the shared part may be waiting for
-	 * one holder, which may be the borrower
+	 * @param room how many may use the overflow now
 	 */
-	public Loan begin(Object borrower, boolean holdsWholeLock, boolean writersAreBlocked) {
+	public Loan begin(Object borrower, boolean holdsWholeLock, int room) {
 		this.lock.lock();
 		try {
 			this.loans.removeIf(Loan::isOver);
-			Loan loan = new Loan(borrower, choose(borrower, holdsWholeLock, writersAreBlocked));
-			this.loans.add(loan);
-			return loan;
+			return add(borrower, choose(borrower, holdsWholeLock, room));
 		}
 		finally {
 			this.lock.unlock();
@@ -91,18 +93,14 @@ public final class SpareLoans {
 
 	/**
 	 * Count a borrower as a user of the overflow.
+	 * @param room how many may use it now
 	 * @return the loan, or {@code null} if the overflow is full
 	 */
-	@Nullable Loan beginOverflow(Object borrower) {
+	@Nullable Loan beginOverflow(Object borrower, int room) {
 		this.lock.lock();
 		try {
 			this.loans.removeIf(Loan::isOver);
-			if (isFull(Part.OVERFLOW)) {
-				return null;
-			}
-			Loan loan = new Loan(borrower, Part.OVERFLOW);
-			this.loans.add(loan);
-			return loan;
+			return (count(Part.OVERFLOW) < room) ? add(borrower, Part.OVERFLOW) : null;
 		}
 		finally {
 			this.lock.unlock();
@@ -110,15 +108,28 @@ public final class SpareLoans {
 	}
 
 	/**
+	 * The copy with the fewest users has room if the part has.
+	 */
+	private Loan add(Object borrower, Part part) {
+		int copy = IntStream.range(0, (part == Part.OVERFLOW) ? this.overflowCopies : 1)
+			.boxed()
+			.min(Comparator.comparingLong((index) -> count(new Copy(part, index))))
+			.orElseThrow();
+		Loan loan = new Loan(borrower, new Copy(part, copy));
+		this.loans.add(loan);
+		return loan;
+	}
+
+	/**
 	 * A borrower never goes back to an earlier part, whose users may be waiting for it.
 	 * And it enters the reserve only with a shared connection, because its return is what
 	 * wakes those that wait.
 	 */
-	private Part choose(Object borrower, boolean holdsWholeLock, boolean writersAreBlocked) {
+	private Part choose(Object borrower, boolean holdsWholeLock, int room) {
 		if (holdsWholeLock || uses(borrower, Part.WRITER)) {
 			return Part.WRITER;
 		}
-		if (writersAreBlocked && isFull(Part.SHARED) && !isFull(Part.OVERFLOW)) {
+		if (isFull(Part.SHARED) && count(Part.OVERFLOW) < room) {
 			return Part.OVERFLOW;
 		}
 		boolean entersReserve = isFull(Part.SHARED) && count(Part.RESERVE) == 0 && uses(borrower, Part.SHARED);
@@ -126,7 +137,7 @@ public final class SpareLoans {
 	}
 
 	private boolean uses(Object borrower, Part part) {
-		return this.loans.stream().anyMatch((loan) -> loan.part == part && loan.borrower == borrower);
+		return this.loans.stream().anyMatch((loan) -> loan.part() == part && loan.borrower == borrower);
 	}
 
 	private boolean isFull(Part part) {
@@ -134,7 +145,11 @@ public final class SpareLoans {
 	}
 
 	private long count(Part part) {
-		return this.loans.stream().filter((loan) -> loan.part == part).count();
+		return this.loans.stream().filter((loan) -> loan.part() == part).count();
+	}
+
+	private long count(Copy copy) {
+		return this.loans.stream().filter((loan) -> loan.copy.equals(copy)).count();
 	}
 
 	/**
@@ -145,12 +160,12 @@ public final class SpareLoans {
 		this.lock.lock();
 		try {
 			List<Loan> lent = this.loans.stream().filter((loan) -> loan.returned != null && !loan.isOver()).toList();
-			if (lent.stream().filter((loan) -> loan.part == failed.part).count() < size(failed.part)) {
+			if (lent.stream().filter((loan) -> loan.copy.equals(failed.copy)).count() < size(failed.part())) {
 				return null;
 			}
 			return "The spare pool of " + this.name + " is exhausted: the caller already holds "
 					+ lent.stream().filter((loan) -> loan.borrower == failed.borrower).count()
-					+ " of its connections, and all " + size(failed.part) + " " + failed.part.purpose
+					+ " of its connections, and all " + size(failed.part()) + " " + failed.part().purpose
 					+ " stayed in use. Nothing was executed. Close connections that are no longer needed, "
 					+ "nest fewer transactions, or raise the pool's maximum size of " + this.poolSize;
 		}
@@ -185,8 +200,23 @@ public final class SpareLoans {
 			this.purpose = purpose;
 		}
 
+		/**
+		 * Return when an unused connection is closed, or {@code null} to do as the pool
+		 * does. The overflow takes connections that another instance may need next.
+		 */
+		public @Nullable Duration longestIdle() {
+			return (this == OVERFLOW) ? Duration.ofSeconds(20) : null;
+		}
+
+	}
+
+	/**
+	 * One of the pools of which a part consists.
+	 */
+	record Copy(Part part, int index) {
+
 		String suffix() {
-			return this.suffix;
+			return this.part.suffix + ((this.index > 0) ? "-" + (this.index + 1) : "");
 		}
 
 	}
@@ -198,22 +228,26 @@ public final class SpareLoans {
 
 		private final Object borrower;
 
-		private final Part part;
+		private final Copy copy;
 
 		private volatile @Nullable BooleanSupplier returned;
 
 		private volatile boolean waiting = true;
 
-		private Loan(Object borrower, Part part) {
+		private Loan(Object borrower, Copy copy) {
 			this.borrower = borrower;
-			this.part = part;
+			this.copy = copy;
 		}
 
 		/**
 		 * Return the part to borrow from.
 		 */
 		public Part part() {
-			return this.part;
+			return this.copy.part();
+		}
+
+		Copy copy() {
+			return this.copy;
 		}
 
 		/**

@@ -16,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.session.Writers;
 import io.github.dqlite4j.spring.internal.pool.ConnectionPool;
 import io.github.dqlite4j.spring.internal.pool.spare.PoolQueue.Place;
+import io.github.dqlite4j.spring.internal.pool.spare.SpareLoans.Copy;
 import io.github.dqlite4j.spring.internal.pool.spare.SpareLoans.Loan;
 import io.github.dqlite4j.spring.internal.pool.spare.SpareLoans.Part;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -46,6 +47,12 @@ final class SparePool implements MethodInterceptor {
 
 	private static final Logger logger = LoggerFactory.getLogger(SparePool.class);
 
+	/**
+	 * How many copies form the overflow of a pool that connects one by one. In a single
+	 * copy of HikariCP, a read behind 50 writers would wait for 1.5 s.
+	 */
+	private static final int OVERFLOW_COPIES = 8;
+
 	private final ConnectionPool.Bounded pool;
 
 	private final HeldConnections held;
@@ -56,12 +63,12 @@ final class SparePool implements MethodInterceptor {
 
 	private final Lock lock = new ReentrantLock();
 
-	private final Map<Part, ConnectionPool.Bounded> copies = new ConcurrentHashMap<>();
+	private final Map<Copy, ConnectionPool.Bounded> copies = new ConcurrentHashMap<>();
 
 	/**
 	 * HikariCP loses a connection that is evicted from a pool that did not lend it.
 	 */
-	private final Map<Object, Part> lenders = Collections.synchronizedMap(new WeakHashMap<>());
+	private final Map<Object, Copy> lenders = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private volatile boolean prepared;
 
@@ -70,7 +77,7 @@ final class SparePool implements MethodInterceptor {
 	SparePool(String name, ConnectionPool.Bounded pool, HeldConnections held) {
 		this.pool = pool;
 		this.held = held;
-		this.loans = new SpareLoans(name, pool.maxSize());
+		this.loans = new SpareLoans(name, pool.maxSize(), pool.connectsOneByOne() ? OVERFLOW_COPIES : 1);
 		this.queue = new PoolQueue(this.loans, pool.maxSize(), pool::active);
 	}
 
@@ -79,7 +86,7 @@ final class SparePool implements MethodInterceptor {
 		return switch (call.getMethod().getName()) {
 			case "getConnection" -> borrow(call);
 			case "evictConnection" -> {
-				Part lender = this.lenders.get(call.getArguments()[0]);
+				Copy lender = this.lenders.get(call.getArguments()[0]);
 				yield (lender != null) ? invokeOnCopy(lender, call) : call.proceed();
 			}
 			case "close" -> {
@@ -93,8 +100,9 @@ final class SparePool implements MethodInterceptor {
 	private Connection borrow(MethodInvocation call) throws Throwable {
 		Thread thread = Thread.currentThread();
 		boolean holdsWriteLock = DqliteDataSource.currentThreadHoldsWriteLock();
-		Connection connection = (this.held.any() || holdsWriteLock) ? borrowSpare(call,
-				this.loans.begin(thread, Writers.holdsWhole(thread), holdsWriteLock || this.queue.writersAreBlocked()))
+		Connection connection = (this.held.any() || holdsWriteLock)
+				? borrowSpare(call,
+						this.loans.begin(thread, Writers.holdsWhole(thread), this.queue.room(holdsWriteLock)))
 				: borrowFirst(call);
 		this.held.add(connection);
 		if (!this.prepared && !holdsWriteLock) {
@@ -174,9 +182,9 @@ final class SparePool implements MethodInterceptor {
 
 	private Connection borrowSpare(MethodInvocation call, Loan loan) throws Throwable {
 		try {
-			Connection connection = (Connection) Objects.requireNonNull(invokeOnCopy(loan.part(), call));
+			Connection connection = (Connection) Objects.requireNonNull(invokeOnCopy(loan.copy(), call));
 			loan.lent(() -> HeldConnections.isReturned(connection));
-			this.lenders.put(connection, loan.part());
+			this.lenders.put(connection, loan.copy());
 			return connection;
 		}
 		catch (SQLException ex) {
@@ -197,7 +205,7 @@ final class SparePool implements MethodInterceptor {
 	 */
 	private void prepare() {
 		try {
-			ConnectionPool.Bounded open = this.pool.hasInitSql() ? open(Part.WRITER) : null;
+			ConnectionPool.Bounded open = this.pool.hasInitSql() ? open(new Copy(Part.WRITER, 0)) : null;
 			if (open != null) {
 				open.pool().getConnection().close();
 			}
@@ -208,26 +216,28 @@ final class SparePool implements MethodInterceptor {
 		this.prepared = true;
 	}
 
-	private @Nullable Object invokeOnCopy(Part part, MethodInvocation call) throws Throwable {
-		ConnectionPool.Bounded open = open(part);
+	private @Nullable Object invokeOnCopy(Copy copy, MethodInvocation call) throws Throwable {
+		ConnectionPool.Bounded open = open(copy);
 		return (open != null)
 				? AopUtils.invokeJoinpointUsingReflection(open.pool(), call.getMethod(), call.getArguments())
 				: call.proceed();
 	}
 
-	private ConnectionPool.@Nullable Bounded open(Part part) throws SQLException {
-		ConnectionPool.Bounded open = this.copies.get(part);
+	private ConnectionPool.@Nullable Bounded open(Copy copy) throws SQLException {
+		ConnectionPool.Bounded open = this.copies.get(copy);
 		if (open != null) {
 			return open;
 		}
 		this.lock.lock();
 		try {
-			if (!this.copies.containsKey(part) && !this.closed) {
-				this.copies.put(part,
-						this.pool.copy(new ConnectionPool.CopySettings(part.suffix(), this.loans.size(part),
-								part == Part.WRITER && this.pool.hasInitSql(), SpareLoans.LONGEST_WAIT)));
+			if (!this.copies.containsKey(copy) && !this.closed) {
+				Part part = copy.part();
+				this.copies.put(copy,
+						this.pool.copy(new ConnectionPool.CopySettings(copy.suffix(), this.loans.size(part),
+								part == Part.WRITER && this.pool.hasInitSql(), SpareLoans.LONGEST_WAIT,
+								part.longestIdle())));
 			}
-			return this.copies.get(part);
+			return this.copies.get(copy);
 		}
 		finally {
 			this.lock.unlock();
