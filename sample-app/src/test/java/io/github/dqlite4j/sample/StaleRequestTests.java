@@ -1,15 +1,23 @@
 package io.github.dqlite4j.sample;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
+import io.github.dqlite4j.spring.boot.autoconfigure.versions.VersionsTemplate;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.client.RestTestClient.ResponseSpec;
@@ -138,6 +146,33 @@ class StaleRequestTests {
 		this.api.delete("/api/versions/branches?name={name}&fingerprint={seen}", this.ours, before)
 			.expectStatus()
 			.isNoContent();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "commits", "revert", "merge" })
+	void rowThatArrivesDuringAnOperationIsNotCommitted(String what, @Autowired VersionsTemplate versions)
+			throws SQLException {
+		change(this.ours, "employees/2", "title", "Committed");
+		change(this.theirs, "employees/3", "title", "Committed");
+		commitBoth();
+		String head = head();
+		Map<String, String> body = Map.of("fingerprint", fingerprint(), "commit", head, "message", "Mine", "from",
+				this.theirs);
+		CompletableFuture<ResponseSpec> response;
+		try (Connection other = versions.execute((main) -> main.connect(this.ours, null))) {
+			other.setAutoCommit(false);
+			Sql.execute(other, "update employee set title = 'Unseen' where id = 4");
+			response = CompletableFuture.supplyAsync(() -> post(this.ours, what, body));
+			Awaiting.until("it waits for the lock",
+					() -> response.isDone() || Thread.getAllStackTraces()
+						.values()
+						.stream()
+						.flatMap(Stream::of)
+						.anyMatch((frame) -> frame.getMethodName().equals("atomically")));
+			other.commit();
+		}
+		expectRefused(response.join());
+		assertThat(head()).isEqualTo(head);
 	}
 
 	@Test

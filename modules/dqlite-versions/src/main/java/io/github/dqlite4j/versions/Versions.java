@@ -56,6 +56,20 @@ public interface Versions {
 	Optional<Commit> commit(Author author, String message) throws SQLException;
 
 	/**
+	 * Like {@link #commit(Author, String)}, but only if nobody has changed the branch
+	 * since a user has looked at it. Changes of the open transaction count too.
+	 * @param author the author
+	 * @param message the commit message
+	 * @param fingerprint the {@link #fingerprint} of that time
+	 * @return the commit, or an empty {@code Optional} if nothing has changed
+	 * @throws SQLException with the SQLState 55000 if the branch has another fingerprint,
+	 * in which case nothing is changed
+	 */
+	default Optional<Commit> commit(Author author, String message, String fingerprint) throws SQLException {
+		throw unsupported("commit");
+	}
+
+	/**
 	 * Return the tables that have changed since the last commit.
 	 * @return the changed tables
 	 * @throws SQLException if it fails
@@ -169,8 +183,8 @@ public interface Versions {
 	/**
 	 * Return a text that stands for the last commit of this branch and its uncommitted
 	 * changes, without those of an open transaction. Call it before you read what a user
-	 * is to confirm, and pass it to {@link #reset(String, String)} or
-	 * {@link #deleteBranch(String, String)}.
+	 * is to confirm, and pass it to the operation, such as
+	 * {@link #reset(String, String)}.
 	 * @return the fingerprint
 	 * @throws SQLException if it fails
 	 */
@@ -211,6 +225,22 @@ public interface Versions {
 	 * changed
 	 */
 	default Commit revert(Author author, String ref, @Nullable ConflictResolver resolver) throws SQLException {
+		throw unsupported("revert");
+	}
+
+	/**
+	 * Like {@link #revert(Author, String, ConflictResolver)}, but only if nobody has
+	 * changed the branch since a user has looked at it.
+	 * @param author the author
+	 * @param ref a reference to the commit
+	 * @param resolver resolves conflicts, or {@code null} to report them
+	 * @param fingerprint the {@link #fingerprint} of that time
+	 * @return the new commit
+	 * @throws SQLException with the SQLState 55000 if the branch has another fingerprint,
+	 * in which case nothing is changed
+	 */
+	default Commit revert(Author author, String ref, @Nullable ConflictResolver resolver, String fingerprint)
+			throws SQLException {
 		throw unsupported("revert");
 	}
 
@@ -287,6 +317,20 @@ public interface Versions {
 	 * changed
 	 */
 	MergeResult merge(String branch, MergeOptions options) throws SQLException;
+
+	/**
+	 * Like {@link #merge(String, MergeOptions)}, but only if nobody has changed this
+	 * branch since a user has looked at it. The other branch may have changed.
+	 * @param branch the other branch, or another reference to a commit
+	 * @param options the options
+	 * @param fingerprint the {@link #fingerprint} of that time
+	 * @return the result
+	 * @throws SQLException with the SQLState 55000 if the branch has another fingerprint,
+	 * in which case nothing is changed
+	 */
+	default MergeResult merge(String branch, MergeOptions options, String fingerprint) throws SQLException {
+		throw unsupported("merge");
+	}
 
 	/**
 	 * Return what a merge would do, without changing anything.

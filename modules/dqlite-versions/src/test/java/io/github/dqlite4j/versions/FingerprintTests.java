@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.versions.TestNode.query;
@@ -21,13 +22,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * A reset and the deletion of a branch destroy nothing that their caller has not seen.
+ * With a fingerprint, an operation destroys or commits nothing that its caller has not
+ * seen.
  */
 @Tag("slow")
 class FingerprintTests {
 
 	@RegisterExtension
 	static final TestNode node = new TestNode();
+
+	private static final Author ANN = new Author("Ann", "");
 
 	private Shop shop;
 
@@ -99,12 +103,46 @@ class FingerprintTests {
 	}
 
 	/**
+	 * On the main branch, the other writer has only locked its row.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "commit, true", "commit, false", "merge, true", "revert, true" })
+	void rowThatGetsTheLockFirstIsNotCommittedUntilItWasSeen(String operation, boolean autoCommit) throws Exception {
+		this.branch.commit(ANN, "theirs");
+		this.shop.commit("UPDATE t SET b = 'second' WHERE id = 2");
+		Versions main = this.shop.versions();
+		String seen = main.fingerprint();
+		this.shop.main().setAutoCommit(autoCommit);
+		FutureTask<Boolean> refused = behind(node.connect(), "INSERT INTO t VALUES (3, 3, 'unseen')",
+				() -> commitsWith(main, operation, seen));
+		assertThat(refused).failsWithin(Awaiting.DEADLINE)
+			.withThrowableThat()
+			.withMessageContaining("than when you looked at it");
+		assertThat(main.diff("HEAD", "WORKING")).hasSize(1);
+
+		assertThat(commitsWith(main, operation, main.fingerprint())).isTrue();
+		assertThat(main.diff("HEAD", "WORKING")).isEmpty();
+	}
+
+	private static boolean commitsWith(Versions versions, String operation, String fingerprint) throws SQLException {
+		return switch (operation) {
+			case "commit" -> versions.commit(ANN, "mine", fingerprint).isPresent();
+			case "merge" -> versions.merge("f", MergeOptions.DEFAULT, fingerprint).kind() == MergeResult.Kind.MERGED;
+			default -> versions.revert(ANN, "HEAD", null, fingerprint).message().startsWith("Revert");
+		};
+	}
+
+	/**
 	 * Start an operation, and end another client's commit while it waits for the lock.
 	 */
 	private FutureTask<Boolean> behindACommit(Callable<Boolean> operation) throws SQLException {
-		Connection other = node.connect("?branch=f");
+		return behind(node.connect("?branch=f"), "CALL dolt_commit('-am', 'faster')", operation);
+	}
+
+	private static FutureTask<Boolean> behind(Connection other, String sql, Callable<Boolean> operation)
+			throws SQLException {
 		other.setAutoCommit(false);
-		run(other, "CALL dolt_commit('-am', 'faster')");
+		run(other, sql);
 		FutureTask<Boolean> task = new FutureTask<>(operation);
 		Thread thread = Thread.ofPlatform().start(task);
 		Awaiting.until("it waits for the lock", () -> task.isDone()

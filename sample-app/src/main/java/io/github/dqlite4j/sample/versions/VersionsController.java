@@ -2,12 +2,15 @@ package io.github.dqlite4j.sample.versions;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import io.github.dqlite4j.sample.live.Changes;
 import io.github.dqlite4j.sample.validation.SingleLine;
 import io.github.dqlite4j.sample.versions.RowConflict.Side;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.VersionsTemplate;
+import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
+import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.TableDiff;
@@ -77,9 +80,11 @@ class VersionsController {
 	@PostMapping("/commits")
 	@ResponseStatus(HttpStatus.CREATED)
 	Commit commit(@Valid @RequestBody CommitRequest request) {
-		requireFingerprint(request.fingerprint());
-		discardBareVersions();
-		Commit commit = this.versions.commit(request.message())
+		String seen = discardBareVersions(request.fingerprint());
+		Author author = this.versions.author();
+		Commit commit = this.versions
+			.execute((current) -> (seen != null) ? current.commit(author, request.message(), seen)
+					: current.commit(author, request.message()))
 			.orElseThrow(() -> new ResponseStatusException(HttpStatus.CONFLICT, "There are no changes to commit"));
 		this.changes.announceSaved();
 		return commit;
@@ -111,11 +116,13 @@ class VersionsController {
 	@PostMapping("/revert")
 	Commit revert(@Valid @RequestBody RevertRequest request) {
 		history().requireRevertible(request.commit());
-		requireFingerprint(request.fingerprint());
-		discardBareVersions();
+		String seen = discardBareVersions(request.fingerprint());
+		Author author = this.versions.author();
+		Decisions decisions = new Decisions("Revert", request.decisions());
 		try {
-			Commit reverting = this.versions.execute((current) -> current.revert(this.versions.author(),
-					request.commit(), new Decisions("Revert", request.decisions())));
+			Commit reverting = this.versions
+				.execute((current) -> (seen != null) ? current.revert(author, request.commit(), decisions, seen)
+						: current.revert(author, request.commit(), decisions));
 			this.changes.announceSaved();
 			return reverting;
 		}
@@ -136,38 +143,34 @@ class VersionsController {
 
 	@PostMapping("/merge")
 	MergeResult merge(@Valid @RequestBody MergeRequest request) {
-		requireFingerprint(request.fingerprint());
-		discardBareVersions();
-		MergeResult result = this.versions.merge(request.from(), request.options());
+		String seen = discardBareVersions(request.fingerprint());
+		MergeOptions options = request.options().withAuthor(this.versions.author());
+		MergeResult result = this.versions.execute((current) -> (seen != null)
+				? current.merge(request.from(), options, seen) : current.merge(request.from(), options));
 		this.changes.announceSaved();
 		return result;
 	}
 
 	/**
-	 * Refuse to commit rows that the user has not seen, as a merge and a revert do too.
-	 * These destroy nothing, so unlike a reset they need no check under the lock.
-	 */
-	private void requireFingerprint(@Nullable String seen) {
-		if (seen != null && !seen.equals(this.versions.execute(Versions::fingerprint))) {
-			throw new ResponseStatusException(HttpStatus.CONFLICT, "Nothing was changed: this branch has other commits "
-					+ "or uncommitted changes than when you looked at it. Review them, and try again");
-		}
-	}
-
-	/**
 	 * A row that was changed and changed back differs only in its version. If there are
 	 * no other changes, spare the log a commit that would show nothing.
+	 * @param seen the fingerprint that the user has seen, if the request names one
+	 * @return the one that stands for the same data afterwards
 	 */
-	private void discardBareVersions() {
-		this.versions.execute((current) -> {
-			String fingerprint = current.fingerprint();
+	private @Nullable String discardBareVersions(@Nullable String seen) {
+		return this.versions.execute((current) -> {
+			String before = (seen != null) ? seen : current.fingerprint();
+			String head = current.resolve("HEAD").hash();
 			List<RowChange> rows = current.diff("HEAD", "WORKING");
-			if (!rows.isEmpty() && VersionColumn.hide(rows).isEmpty()
-					&& current.diffSummary("HEAD", "WORKING").stream().noneMatch(TableDiff::schemaChange)) {
-				current.reset("HEAD", fingerprint);
+			if (rows.isEmpty() || !VersionColumn.hide(rows).isEmpty()
+					|| current.diffSummary("HEAD", "WORKING").stream().anyMatch(TableDiff::schemaChange)) {
+				return Optional.ofNullable(seen);
 			}
-			return true;
-		});
+			current.reset("HEAD", before);
+			// first, so that it never stands for a change that the comparison misses
+			String after = current.fingerprint();
+			return Optional.ofNullable((seen != null && current.diffSummary(head, "WORKING").isEmpty()) ? after : seen);
+		}).orElse(null);
 	}
 
 	record CommitRequest(@SingleLine String message, @Nullable String fingerprint) {

@@ -109,7 +109,10 @@ public final class BranchVersions implements Versions {
 	 * @throws SQLException if the connection is read-only
 	 */
 	public Merges merges() throws SQLException {
-		BranchChanges changes = changes();
+		return merges(changes());
+	}
+
+	private Merges merges(BranchChanges changes) throws SQLException {
 		return new Merges(present(), changes, user());
 	}
 
@@ -240,6 +243,13 @@ public final class BranchVersions implements Versions {
 		return commit(Staging.ALL, Draft.of(author, message));
 	}
 
+	@Override
+	public Optional<Commit> commit(Author author, String message, String fingerprint) throws SQLException {
+		BranchChanges changes = changes().expecting(fingerprint);
+		Draft draft = Draft.of(author, message);
+		return repeatedInAutoCommit(() -> changes.commit(present(), draft));
+	}
+
 	/**
 	 * Make a commit.
 	 * @param staging the tables to commit
@@ -366,13 +376,12 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public void reset(String ref) throws SQLException {
-		runApart(() -> changes().reset(targetOfReset(ref), false, null));
+		runApart(() -> changes().reset(targetOfReset(ref), false));
 	}
 
 	@Override
 	public void reset(String ref, String fingerprint) throws SQLException {
-		Objects.requireNonNull(fingerprint, "The fingerprint is null");
-		runApart(() -> changes().reset(targetOfReset(ref), false, fingerprint));
+		runApart(() -> changes().expecting(fingerprint).reset(targetOfReset(ref), false));
 	}
 
 	/**
@@ -390,7 +399,7 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public void resetForced(String ref) throws SQLException {
-		runApart(() -> changes().reset(targetOfReset(ref), true, null));
+		runApart(() -> changes().reset(targetOfReset(ref), true));
 	}
 
 	@Override
@@ -406,6 +415,14 @@ public final class BranchVersions implements Versions {
 	@Override
 	public Commit revert(Author author, String ref, @Nullable ConflictResolver resolver) throws SQLException {
 		return apply(Operation.REVERT, author, ref, resolver, MergeOptions.DEFAULT);
+	}
+
+	@Override
+	public Commit revert(Author author, String ref, @Nullable ConflictResolver resolver, String fingerprint)
+			throws SQLException {
+		return apart(() -> merges(changes().expecting(fingerprint)).apply(Operation.REVERT, List.of(ref), author,
+				resolver, false, MergeOptions.DEFAULT))
+			.head();
 	}
 
 	@Override
@@ -456,6 +473,11 @@ public final class BranchVersions implements Versions {
 	@Override
 	public MergeResult merge(String other, MergeOptions options) throws SQLException {
 		return apart(() -> merges().merge(other, options, false));
+	}
+
+	@Override
+	public MergeResult merge(String other, MergeOptions options, String fingerprint) throws SQLException {
+		return apart(() -> merges(changes().expecting(fingerprint)).merge(other, options, false));
 	}
 
 	@Override

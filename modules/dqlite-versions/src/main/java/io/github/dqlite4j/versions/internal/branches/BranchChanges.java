@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -57,8 +59,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param branches all branches
  * @param branch the name of the branch
+ * @param expected the {@link Fingerprint} that the branch must have for a commit, merge,
+ * revert or reset, or {@code null} for any
  */
-public record BranchChanges(Branches branches, String branch) {
+public record BranchChanges(Branches branches, String branch, @Nullable String expected) {
 
 	private static final int ATTEMPTS = 3;
 
@@ -66,6 +70,42 @@ public record BranchChanges(Branches branches, String branch) {
 	 * The result code of the engine if another client has the write lock.
 	 */
 	private static final int BUSY = 5;
+
+	/**
+	 * Create the changes of a branch in any state.
+	 */
+	public BranchChanges(Branches branches, String branch) {
+		this(branches, branch, null);
+	}
+
+	/**
+	 * Return changes that are refused if the branch has another {@link Fingerprint}.
+	 */
+	public BranchChanges expecting(String fingerprint) {
+		return new BranchChanges(this.branches, this.branch,
+				Objects.requireNonNull(fingerprint, "The fingerprint is null"));
+	}
+
+	/**
+	 * Call this after the search for the commit of an earlier attempt, which has changed
+	 * the fingerprint.
+	 */
+	private void requireExpected(Repository locked) throws SQLException {
+		new Fingerprint(this.branches, this.branch).require(locked, this.expected);
+	}
+
+	/**
+	 * Commit all tables. Unlike the other changes, this is part of the caller's
+	 * transaction.
+	 */
+	public Optional<Commit> commit(Repository present, Draft draft) throws SQLException {
+		return present.database().atomically(() -> {
+			if (present.log().find(draft.hash()) == null) {
+				requireExpected(present);
+			}
+			return present.commit(Staging.ALL, draft);
+		});
+	}
 
 	/**
 	 * Run an operation, and repeat it if the leader or the connection was lost. The hash
@@ -134,12 +174,10 @@ public record BranchChanges(Branches branches, String branch) {
 	 * Reset the branch to a commit.
 	 * @param target the hash of the commit, or {@code null} for the last one
 	 * @param forced whether to undo even scripts that have {@link LastingChanges}
-	 * @param fingerprint the {@link Fingerprint} that the branch must have, or
-	 * {@code null}
 	 */
-	public void reset(@Nullable String target, boolean forced, @Nullable String fingerprint) throws SQLException {
+	public void reset(@Nullable String target, boolean forced) throws SQLException {
 		rewrite((repository) -> {
-			new Fingerprint(this.branches, this.branch).require(repository, fingerprint);
+			requireExpected(repository);
 			String hash = (target != null) ? target : repository.log().head().hash();
 			LastingChanges lasting = new LastingChanges(repository.database(),
 					forced ? List.of() : scriptsAfter(repository, hash));
@@ -280,6 +318,7 @@ public record BranchChanges(Branches branches, String branch) {
 			if (made != null) {
 				return new MergeResult(made, MergeResult.Kind.MERGED);
 			}
+			requireExpected(repository);
 			List<DiscardedValues> discarded = new ArrayList<>();
 			for (Step step : steps) {
 				new MergeState(repository.database()).begin(step.merge());
@@ -376,6 +415,7 @@ public record BranchChanges(Branches branches, String branch) {
 		if (made != null) {
 			return new MergeResult(made, MergeResult.Kind.MERGED);
 		}
+		requireExpected(ours);
 		MergeState state = new MergeState(ours.database());
 		state.begin(merge);
 		return withSource(ours, merge, (prepared) -> {

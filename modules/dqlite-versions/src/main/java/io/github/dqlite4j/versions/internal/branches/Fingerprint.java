@@ -10,8 +10,8 @@ import io.github.dqlite4j.versions.internal.storage.Repository;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands for all that a reset or the deletion of a branch can destroy: its last commit
- * and its uncommitted changes.
+ * Stands for all that an operation on a branch can destroy or commit: its last commit and
+ * its uncommitted changes.
  *
  * @param branches all branches
  * @param branch the name of the branch
