@@ -95,7 +95,7 @@ final class ProgressWatch {
 	private void ask(NodeConnection connection, Deadline deadline) {
 		Deadline pause = Deadline.within(PAUSE);
 		try {
-			if (isWorking(connection)) {
+			if (willBeAnswered(connection)) {
 				deadline.renew();
 			}
 			else {
@@ -107,7 +107,7 @@ final class ProgressWatch {
 		}
 	}
 
-	private boolean isWorking(NodeConnection connection) {
+	private boolean willBeAnswered(NodeConnection connection) {
 		try {
 			return askNode(connection).willAnswer((open) -> open.comesFrom(connection.localAddress()));
 		}

@@ -116,7 +116,7 @@ final class LogPruner implements AutoCloseable {
 	private void run(boolean empty, Position expired) {
 		try (Session session = this.cluster.openSession(deadline())) {
 			if (this.cluster.options().rowLocks()) {
-				// a wait for the whole lock would hold back every new writer
+				// the whole lock would have to wait for every open transaction
 				session.lockAs(new LockMode(LockMode.Kind.ROWS, Duration.ZERO, 0, false), deadline());
 			}
 			if (empty) {
