@@ -176,6 +176,19 @@ static void add_large_work(struct table *table, struct dqlite_node *node)
 	add_value(table, "temporary_bytes", 0, temporary_room_of(&node->vfs)->on_disk);
 }
 
+/* Only the holder of each write lock counts. The others wait for that lock. */
+static uint64_t count_paused_writers(struct dqlite_node *node)
+{
+	uint64_t count = 0;
+	queue *item;
+	QUEUE_FOREACH(item, &node->conns)
+	{
+		const struct gateway *g = open_gateway(item);
+		count += g != NULL && g->client.write_pause.resume != NULL;
+	}
+	return count;
+}
+
 int handle_status(struct gateway *g, struct handle *req)
 {
 	static const char *const columns[] = { "name", "node", "value" };
@@ -185,9 +198,11 @@ int handle_status(struct gateway *g, struct handle *req)
 	add_value(&table, "raft_state", 0, (uint64_t)raft_state(raft));
 	add_value(&table, "term", 0, raft->current_term);
 	add_value(&table, "last_index", 0, raft_last_index(raft));
+	add_value(&table, "stored_index", 0, raft->last_stored);
 	add_value(&table, "commit_index", 0, raft->commit_index);
 	add_value(&table, "applied_index", 0, raft_last_applied(raft));
 	add_value(&table, "stalled_ms", 0, node_watch_stalled(node_of(g)));
+	add_value(&table, "paused_writers", 0, count_paused_writers(node_of(g)));
 	add_value(&table, "write_ahead_bytes", 0, page_counts_update(&node_of(g)->vfs).wal + g->config->workspace.old_generations);
 	add_value(&table, "log_format", 0, workspace_follow_log_format(node_of(g)));
 	add_value(&table, "newest_log_format", 0, NEWEST_LOG_FORMAT);

@@ -23,9 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param data the size of its data, or {@code null} if its engine does not tell
  * @param format the format of its log
  * @param archive the state of its archive, or {@code null} if its engine does not tell
+ * @param writes how its disk keeps up with its log, or {@code null} if its engine does
+ * not tell
  */
 public record NodeReport(Raft raft, long term, Duration stalled, LockUse locks, Map<Long, Long> lag, long committed,
-		long applied, @Nullable DataUsage data, LogFormat format, @Nullable ArchiveState archive) {
+		long applied, @Nullable DataUsage data, LogFormat format, @Nullable ArchiveState archive,
+		@Nullable LogWrites writes) {
 
 	private static final String FREE_BYTES = "free_bytes:";
 
@@ -33,7 +36,7 @@ public record NodeReport(Raft raft, long term, Duration stalled, LockUse locks, 
 	 * Create the report of a node that does not tell how far it has come.
 	 */
 	public NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag) {
-		this(raft, 0, stalled, locks, lag, 0, 0, null, LogFormat.FIRST, null);
+		this(raft, 0, stalled, locks, lag, 0, 0, null, LogFormat.FIRST, null, null);
 	}
 
 	/**
@@ -60,7 +63,15 @@ public record NodeReport(Raft raft, long term, Duration stalled, LockUse locks, 
 				Duration.ofMillis(value(own, "stalled_ms")), locks, Map.copyOf(lag), value(own, "commit_index"),
 				value(own, "applied_index"), data(own),
 				new LogFormat(own.getOrDefault("log_format", 1L), own.getOrDefault("newest_log_format", 1L)),
-				ArchiveState.ofCode(own.get("archive_state")));
+				ArchiveState.ofCode(own.get("archive_state")), writes(own));
+	}
+
+	private static @Nullable LogWrites writes(Map<String, Long> values) throws ProtocolException {
+		if (!values.containsKey("stored_index")) {
+			return null;
+		}
+		return new LogWrites(value(values, "last_index"), value(values, "stored_index"),
+				value(values, "paused_writers") != 0, value(values, "parts_total_bytes") != 0);
 	}
 
 	private static @Nullable DataUsage data(Map<String, Long> values) throws ProtocolException {
@@ -127,6 +138,17 @@ public record NodeReport(Raft raft, long term, Duration stalled, LockUse locks, 
 			return values()[(int) code];
 		}
 
+	}
+
+	/**
+	 * How the disk of a node keeps up with its log.
+	 *
+	 * @param last the index of the last entry of its log
+	 * @param stored the index of the last entry that is on its disk
+	 * @param hasPausedWriters whether writers wait until its snapshot is written
+	 * @param hasLargeCommit whether a transaction is being committed in parts
+	 */
+	public record LogWrites(long last, long stored, boolean hasPausedWriters, boolean hasLargeCommit) {
 	}
 
 	/**

@@ -25,7 +25,7 @@ class MemberStateTests {
 			"VOTER, STOPPED, 0, 1006, STOPPED" })
 	void state(NodeRole role, NodeReport.Raft raft, long stalledSeconds, long committed, MemberState expected) {
 		NodeReport report = new NodeReport(raft, 1, Duration.ofSeconds(stalledSeconds), NodeReport.LockUse.NONE,
-				Map.of(), 5, 5, null, LogFormat.FIRST, null);
+				Map.of(), 5, 5, null, LogFormat.FIRST, null, null);
 		assertThat(MemberState.of(role, report, committed)).isEqualTo(expected);
 	}
 

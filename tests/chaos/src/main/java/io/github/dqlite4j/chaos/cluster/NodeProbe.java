@@ -87,12 +87,12 @@ public final class NodeProbe implements AutoCloseable {
 	 * Return the term in which the node leads, or 0 if it does not.
 	 */
 	long termAsLeader() throws IOException, EngineException {
-		NodeReport report = NodeReport.read(status());
+		NodeReport report = report();
 		return (report.raft() == NodeReport.Raft.LEADER) ? report.term() : 0;
 	}
 
-	private RowBatch status() throws IOException, EngineException {
-		return this.connection.exchange(Request.status(), RowBatch.class, deadline());
+	NodeReport report() throws IOException, EngineException {
+		return NodeReport.read(this.connection.exchange(Request.status(), RowBatch.class, deadline()));
 	}
 
 	private static Deadline deadline() {

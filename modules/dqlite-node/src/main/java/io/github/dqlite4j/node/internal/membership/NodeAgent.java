@@ -18,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.github.dqlite4j.client.internal.BackgroundTask;
+import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.internal.directory.NodeIdentity;
@@ -27,6 +28,7 @@ import io.github.dqlite4j.node.internal.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.protocol.RowBatch;
 
 /**
  * The background thread of a running node. Keeps the list of members up to date, assigns
@@ -223,6 +225,10 @@ public final class NodeAgent implements AutoCloseable {
 			return false;
 		}
 		this.membership.update(members);
+		if (members.size() > 1 && this.keeper
+			.handOverIfDiskIsSlow(NodeReport.read(own.ask(Request.status(), RowBatch.class)), members)) {
+			return true;
+		}
 		Set<String> present = members.stream()
 			.map((member) -> member.id() + " at " + member.address())
 			.collect(Collectors.toSet());

@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
  * Assigns roles to the members of the cluster while this node is the leader. It only
  * sends changes to this node, so that decisions based on outdated information are
  * rejected. A member whose engine is too old for the log gets no role, and is removed.
+ * The leader gives up its own role if its disk holds up the writers.
  */
 public final class RoleKeeper {
 
@@ -47,6 +48,8 @@ public final class RoleKeeper {
 	private final long leader;
 
 	private final RolePolicy policy;
+
+	private final SlowDiskPolicy slowDisk;
 
 	private final NodeClient commands;
 
@@ -73,6 +76,7 @@ public final class RoleKeeper {
 	public RoleKeeper(long leader, RolePolicy policy, NodeClient commands, Transport transport) {
 		this.leader = leader;
 		this.policy = policy;
+		this.slowDisk = new SlowDiskPolicy(leader);
 		this.commands = commands;
 		this.transport = transport;
 	}
@@ -117,6 +121,50 @@ public final class RoleKeeper {
 			}
 		}
 		return true;
+	}
+
+	/**
+	 * Hand over leadership if writers wait for this node's disk, and a voter has a better
+	 * one. The waiting writers hold the locks that a {@link WriteFence} would need, and
+	 * they have written nothing.
+	 * @param status the current status of this node
+	 * @param members the members
+	 * @return whether it has tried to
+	 * @throws IOException if the node does not answer
+	 */
+	boolean handOverIfDiskIsSlow(NodeReport status, List<NodeInfo> members) throws IOException {
+		for (long successor : this.slowDisk.successors(status, System.nanoTime())) {
+			// a dead member would delay the answers
+			List<NodeInfo> pair = members.stream()
+				.filter((member) -> member.id() == this.leader
+						|| member.id() == successor && member.role() == NodeRole.VOTER)
+				.toList();
+			for (MemberState member : MemberState.ask(this.leader, pair, this.transport, status.format().current())) {
+				if (member.id() == successor && member.isAvailable()) {
+					handOverTo(member.info());
+					return true;
+				}
+			}
+		}
+		return false;
+	}
+
+	private void handOverTo(NodeInfo successor) throws IOException {
+		logger.warn(
+				"This dqlite node hands over leadership to {}, because its own disk is slow, and writers wait for its"
+						+ " snapshot. At {} of the last {} checks, its disk was more than {} ms behind the log, and"
+						+ " that of the other node at {}. Check the disk.",
+				successor.address(), this.slowDisk.lateChecks(this.leader), this.slowDisk.recentChecks(),
+				SlowDiskPolicy.LATE.toMillis(), this.slowDisk.lateChecks(successor.id()));
+		try {
+			this.commands.transferLeadership(successor.id());
+		}
+		catch (RefusedException ex) {
+			logger.info("The voter at {} did not take over leadership: {}", successor.address(), ex.getMessage());
+		}
+		finally {
+			this.slowDisk.noteAttempt(System.nanoTime());
+		}
 	}
 
 	/**
