@@ -12,7 +12,7 @@ tested_files() {
 		"$own_code"/hooks/commits/receipts.c "$own_code"/hooks/log/large_buffers.c "$own_code"/hooks/log/old_entries.c
 	# libuv calls it
 	echo "$own_code/hooks/clients/tls_link.c"
-	printf "$work/dqlite/src/%s.c\n" command raft/byte raft/entry raft/heap raft/uv_encoding raft/uv_os
+	printf "$work/dqlite/src/%s.c\n" command lib/sm tracing raft/byte raft/entry raft/heap raft/log raft/uv_encoding raft/uv_os
 }
 
 lay_out_sources() {
