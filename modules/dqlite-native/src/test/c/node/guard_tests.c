@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sessions.h"
+#include "single_node.h"
 
 #define READ_T "SELECT id || v FROM t"
 #define ADD_TO_U "UPDATE u SET n = n + 1"
@@ -46,7 +47,7 @@ NODE_TEST(guard_outlasts_a_rollback_to_a_savepoint)
 	run(a, "ROLLBACK TO s");
 	run(b, ADD_TO_U);
 	set_wait(b, 1000);
-	run_failing(b, "DELETE FROM t WHERE id = 9", SQLITE_BUSY);
+	run_failing(b, "DELETE FROM t WHERE id = 9", FAILURE_ROW_BUSY);
 	expect_message(b, " ms for all rows of t, which connection ");
 }
 
@@ -141,18 +142,31 @@ NODE_TEST(reads_of_a_snapshot_are_guarded_from_its_first_write)
 	succeeds(b);
 }
 
-/* Its second attempt has a new snapshot, and must not overwrite what it has not seen. */
-NODE_TEST(first_write_of_a_snapshot_loses_no_update)
+NODE_TEST(first_write_of_a_snapshot_waits_for_the_writers_of_what_it_has_read)
 {
 	struct session *a = guarding();
 	struct session *b = transaction(APPEND(b, "1"));
 	run(a, "BEGIN");
 	expect_rows(a, READ_T, "1 2 3 4");
-	send_sql(a, "UPDATE t SET v = 'a' WHERE id = 1");
-	await_state(a, "waiting for lock");
+	set_wait(a, 5 * MOMENT_MILLISECONDS);
+	run_failing(a, ADD_TO_U, FAILURE_ROW_BUSY);
+	expect_message(a, " ms for all rows of t, which connection ");
 	run(b, "COMMIT");
-	assert(take_answer(a) == FAILURE_DEADLOCK || a->failure == SQLITE_BUSY_SNAPSHOT);
+	run_failing(a, ADD_TO_U, SQLITE_BUSY_SNAPSHOT);
 	expect_table("1b 2 3 4");
+}
+
+NODE_TEST(guard_that_never_pauses_lets_others_in_after_its_turn)
+{
+	struct session *a = serializable_reader_of_t();
+	struct session *b = session(ROW_LOCKS);
+	const uint64_t deadline = now_milliseconds() + PATIENCE_MILLISECONDS;
+	send_sql(b, ADD_TO_U);
+	while (!has_answer(b)) {
+		assert(now_milliseconds() < deadline);
+		expect_rows(a, READ_T, "1 2 3 4");
+	}
+	succeeds(b);
 }
 
 NODE_TEST(refused_first_write_keeps_the_guards_of_its_snapshot)

@@ -14,6 +14,9 @@ enum { NS_PER_MILLISECOND = 1000 * 1000, TURN_TIMER_MILLISECONDS = 1000, LOOK_MI
 /* Each waiter keeps a connection of its pool, which has spares for this many (BlockedWriters in the driver). Further ones give up in time. */
 enum { MOST_PATIENT_WAITERS = 32 };
 
+/* For how long a transaction that guards its tables keeps all new ones out, if it never pauses */
+enum { GUARD_TURN_MILLISECONDS = 500 };
+
 static struct exec *exec_at(const queue *link)
 {
 	return QUEUE_DATA(link, struct exec, queue);
@@ -48,18 +51,26 @@ static bool is_working(const struct parking *parking)
 /* Guards alone would be correct. This spares quick transactions the deadlocks that come with them. */
 static bool are_kept_apart(const struct leader *holder, const struct leader *waiter)
 {
-	const bool is_young = parking_guards_tables(waiter) && overtaking_obstacle(holder) == ALL_ARE_YOUNG;
-	return (is_young || parking_guards_tables(holder)) && is_new(waiter) && is_working(&holder->parking);
+	const uint64_t turn = parking_guards_tables(holder) ? GUARD_TURN_MILLISECONDS : parking_guards_tables(waiter) ? MOMENT_MILLISECONDS : 0;
+	return turn > 0 && is_new(waiter) && milliseconds_since(holder->parking.opened_ns) < turn && is_working(&holder->parking);
+}
+
+/* The guards of a snapshot only come into force with its first write, which must not stop those who have written before. */
+uint32_t lock_queue_contested_table(const struct leader *holder, const struct leader *waiter)
+{
+	const struct row_writer *held = &holder->parking.rows;
+	const struct row_writer *wanted = &waiter->parking.rows;
+	const uint32_t guarded = waiter->parking.is_rollback ? 0 : row_writer_guards_against(held, wanted);
+	return guarded != 0 || waiter->parking.is_open ? guarded : row_writer_guards_against(wanted, held);
 }
 
 /* The holder is parked or idle. */
 static bool blocks(const struct leader *holder, const struct leader *waiter)
 {
 	const struct row_writer *held = &holder->parking.rows;
-	const struct row_writer *wanted = &waiter->parking.rows;
 	const bool excludes = (holder->parking.is_exclusive || (lock_queue_wants_all(waiter) && !held->is_blank)) && !are_family(holder, waiter);
-	return holder != waiter && (excludes || row_writer_blocks(held, wanted) || are_kept_apart(holder, waiter) ||
-				    (!waiter->parking.is_rollback && row_writer_guards_against(held, wanted) != 0));
+	return holder != waiter && (excludes || row_writer_blocks(held, &waiter->parking.rows) || are_kept_apart(holder, waiter) ||
+				    lock_queue_contested_table(holder, waiter) != 0);
 }
 
 static struct leader *parked_blocker(const struct leader *waiter)

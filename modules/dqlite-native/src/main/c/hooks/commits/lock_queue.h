@@ -6,7 +6,7 @@
  * reservation (reservation.h), or a parked transaction (parking.h) that has one of its keys, or beside which it can't run at all.
  *
  * A transaction that guards its tables (parking.h) takes turns with the others while all are quick: it begins when the young ones have ended,
- * and no new one begins until it pauses for a moment, waits, or runs a private query.
+ * and no new one begins until it pauses for a moment, waits, runs a private query, or is half a second old.
  *
  * overtaking.h says which new transactions pass a statement that waits for all who are parked. The transactions of one thread are a
  * family. They don't keep each other from the whole lock, and whoever waits for one of them waits for all. rows/rules.h has the rules.
@@ -43,6 +43,9 @@ bool lock_queue_refuses(struct exec *exec);
 
 /* Whether a parked transaction has what the statement of a connection needs */
 bool lock_queue_is_blocked(const struct leader *leader);
+
+/* Returns a table that one of them guards and the other has written, if that keeps the waiter from running, or 0. The holder is parked or idle. */
+uint32_t lock_queue_contested_table(const struct leader *holder, const struct leader *waiter);
 
 /* Whether no parked transaction keeps a statement from a free lock */
 bool lock_queue_admits(const struct exec *exec);

@@ -18,14 +18,13 @@ static bool waits_for_key(const struct leader *waiter, struct lock_cause cause)
 static uint32_t awaited_table(const struct leader *waiter, struct lock_cause cause)
 {
 	const struct row_writer *rows = &waiter->parking.rows;
-	const struct row_writer *held = &cause.holder->parking.rows;
 	if (waiter != cause.blocked) {
 		return 0;
 	}
 	if (IN(rows->wait.kind, WAITS_FOR_GUARD, WAITS_FOR_USERS)) {
 		return rows->wait.root;
 	}
-	return held->is_parked || cause.holder->exec == NULL ? row_writer_guards_against(held, rows) : 0;
+	return cause.holder->parking.rows.is_parked || cause.holder->exec == NULL ? lock_queue_contested_table(cause.holder, waiter) : 0;
 }
 
 static void describe_wait(char text[CLIENT_TEXT_SIZE], const struct leader *waiter, struct lock_cause cause)
@@ -79,7 +78,8 @@ bool lock_reports_answer(struct gateway *g, struct handle *req, int status)
 		return true;
 	}
 	struct lock_cause cause = lock_queue_find_cause(g->leader);
-	const int busy = cause.holder != NULL && waits_for_key(g->leader, cause) ? FAILURE_ROW_BUSY : SQLITE_BUSY;
+	const bool is_of_rows = cause.holder != NULL && (waits_for_key(g->leader, cause) || awaited_table(g->leader, cause) != 0);
+	const int busy = is_of_rows ? FAILURE_ROW_BUSY : SQLITE_BUSY;
 	char text[CLIENT_TEXT_SIZE];
 	if (cause.holder == NULL) {
 		write_lock_describe(g->leader->db, text, sizeof text);

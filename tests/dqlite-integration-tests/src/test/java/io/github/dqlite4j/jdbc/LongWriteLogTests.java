@@ -98,7 +98,7 @@ class LongWriteLogTests {
 	void saysNothingOfAStatementThatOnlyWaits() throws SQLException {
 		Connection holder = node.connect("?busyTimeout=2s");
 		holder.setAutoCommit(false);
-		Sql.execute(holder, "LOCK TABLE t", "INSERT INTO t VALUES ('a')");
+		Sql.execute(holder, "SELECT 1 FOR UPDATE", "INSERT INTO t VALUES ('a')");
 		Connection waiter = node.connect("?busyTimeout=1s");
 		Sql.execute(waiter, "PRAGMA busy_timeout = 2000");
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(waiter, "DELETE FROM t"))

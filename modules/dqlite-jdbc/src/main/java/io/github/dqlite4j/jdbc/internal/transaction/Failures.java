@@ -61,7 +61,7 @@ public final class Failures {
 	 */
 	SQLException refused(EngineException ex) {
 		return (ex.code() == FailureKind.DEADLOCK_CODE && this.transaction.recording().isIsolated()) ? SqlExceptions
-			.restart("while it paused or waited, another transaction began to write, and each needs "
+			.restart("while it was open, another transaction began to write, and each needs "
 					+ "the end of the other. To keep all writers out, begin with SELECT 1 FOR UPDATE. The node said",
 					ex)
 				: this.sessions.timeouts().refused(ex);
