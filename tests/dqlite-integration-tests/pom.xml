@@ -191,6 +191,8 @@
 										<include>**/transaction/LeaderLostInTransactionTests.java</include>
 										<include>**/transaction/NestedLockTests.java</include>
 										<include>**/transaction/*RowLock*Tests.java</include>
+										<include>**/transaction/RandomIsolationTests.java</include>
+										<include>**/transaction/TableLockTests.java</include>
 										<include>**/types/ZeroCharacterTests.java</include>
 									</includes>
 									<!-- a sanitizer makes these too slow, or changes what they count -->
