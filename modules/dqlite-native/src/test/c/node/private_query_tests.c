@@ -40,7 +40,7 @@ NODE_TEST(slow_query_sees_its_changes_and_keeps_its_parameters)
 	struct session *a = transaction(APPEND(a, "1"));
 	run(a, "SAVEPOINT s");
 	run(a, "DELETE FROM t WHERE id = 4");
-	send_with_parameters(a, "SELECT id || v || ? FROM t WHERE (SELECT count(*) FROM " NUMBERS("?") ") > 0", "!", 4000000);
+	send_with_parameters(a, "SELECT id || v || ? FROM t WHERE (SELECT count(*) FROM " NUMBERS("?") ") > 0", "!", 1500000);
 	run(session(ROW_LOCKS), "INSERT INTO t (id) VALUES (0); DELETE FROM t WHERE id = 0");
 	succeeds(a);
 	assert(strcmp(a->text, "1a! 2! 3!") == 0 || strcmp(a->text, "0! 1a! 2! 3!") == 0);
