@@ -27,7 +27,7 @@ change 'src/leader.c', qr/\tleader->db->leaders--;\n\K/, "\tparking_close(leader
 
 # Who gets the lock. A parked transaction needs it for each statement.
 change 'src/leader.c', qr/(?=\t\t\tif \(sqlite3_stmt_readonly\(req->stmt\)\) \{)/, "\t\t\tlock_queue_arrive(req);\n";
-change 'src/leader.c', 'if (sqlite3_stmt_readonly(req->stmt))', 'if (sqlite3_stmt_readonly(req->stmt) && !parking_needs_lock(leader))';
+change 'src/leader.c', 'if (sqlite3_stmt_readonly(req->stmt))', 'if (!parking_needs_lock(req))';
 change 'src/leader.c', 'if (reservation_is_lost(leader))', 'if (reservation_is_lost(leader) || lock_queue_refuses(req))';
 change 'src/leader.c', 'reservation_admits(leader))', 'reservation_admits(leader) && lock_queue_admits(req))';
 change 'src/leader.c', 'client_lock_wait(leader)', 'lock_queue_timeout(req)';
@@ -36,6 +36,7 @@ change 'src/leader.c', qr/\t\t\tsm_move\(&req->sm, EXEC_WAITING_QUEUE\);\n\t\t\t
 	'return parking_offer_lock(db, ((struct gateway *)leader->data)->handling);';
 change 'src/leader.c', qr/(?=\tleader_exec_result\(req, RAFT_BUSY\);)/, "\tif (lock_queue_goes_on(req, exec_timer_cb)) {\n\t\treturn;\n\t}\n";
 change 'src/leader.c', qr/(?=\tqueue \*item = lock_queue_first\(db\);)/, "\tparking_free_lock(db);\n";
+change 'src/leader.c', qr/(?=\t\t\tif \(!exec_needs_barrier\(leader\)\) \{\n\t\t\t\tsm_move\(&req->sm, EXEC_RUN_BARRIER\))/, "\t\t\tdetaching_take_tables(leader);\n";
 
 # A statement that has met the row of another one waits, and runs again.
 change 'src/leader.c', qr/\tS\(RUNNING, +\K(?=A\(WAITING_APPLY\))/, 'A(PREPARED)|';

@@ -23,6 +23,7 @@ static void rowsCodeKeptKey(Parse*, FKey*, const int*, int);
 static void rowsCodeParent(Parse*, FKey*, Table*, Index*, int, int, int);
 static void rowsCodeParentRow(Parse*, Table*, int, int, int, int, int);
 static void rowsCodeLock(Parse*, Table*, int);
+static void rowsCodeChild(Parse*, Table*, int);
 static void rowsCodeMeet(Parse*, Table*, int);
 
 C
@@ -92,7 +93,7 @@ change 'src/fkey.c', qr/(?=      sqlite3VdbeJumpHere\(v, iMustBeInt\);)/, "     
 change 'src/fkey.c', qr/(?=      sqlite3VdbeAddOp4Int\(v, OP_Found, iCur, iOk, regTemp, nCol\);)/,
 	"      $parent, 0);\n      rowsCodeParentRow(pParse, pTab, iCur, regTemp, nCol, nIncr, iOk);\n";
 change 'src/fkey.c', qr/(?=      sqlite3ReleaseTempRange\(pParse, regTemp, nCol\);)/, "      $parent, 1);\n";
-change 'src/fkey.c', qr/    pWInfo = sqlite3WhereBegin\(.*\n\K/, "    if( pWInfo && nIncr>0 ) rowsCodeLock(pParse, pFKey->pFrom, pSrc->a[0].iCursor);\n";
+change 'src/fkey.c', qr/    pWInfo = sqlite3WhereBegin\(.*\n\K/, "    if( pWInfo && nIncr>0 ) rowsCodeChild(pParse, pFKey->pFrom, pSrc->a[0].iCursor);\n";
 change 'src/upsert.c', qr/(?=  \/\* pUpsert does not own pTop->pUpsertSrc)/, "  rowsCodeLock(pParse, pTab, iDataCur);\n";
 
 # A row that is about to change, before an expression, a constraint or a trigger can fail on its old values

@@ -4,6 +4,7 @@
 /* Implements btree_ids.h, and the hooks of the edit watched-ids. It becomes a part of SQLite's amalgamation. */
 
 #include "btree_ids.h"
+#include "btree_pages.h"
 
 /* P1 of OP_IdCounter, with what its registers hold */
 enum counter_event {
@@ -43,6 +44,10 @@ static int idsReport(sqlite3 *db, int event, Mem *values)
 	const char *name = event == COUNTER_MOVES ? (const char *)sqlite3_value_text(values + 1) : NULL;
 	if (db->mallocFailed) {
 		return SQLITE_NOMEM;
+	}
+	const int rc = btree_pages_use_counter(db, table);
+	if (rc != SQLITE_OK) {
+		return rc;
 	}
 	if (event == COUNTER_IS_SET && sqlite3_value_int64(values + 2) > sqlite3_value_int64(values + 1)) {
 		return watcher->raises(watcher, table, sqlite3_value_int64(values + 2));

@@ -117,6 +117,12 @@ const char *btree_rows_table(sqlite3 *db, uint32_t root)
 	return table != NULL ? table->zName : NULL;
 }
 
+uint32_t btree_rows_root(sqlite3 *db, const char *name)
+{
+	const Table *table = sqlite3FindTable(db, name, "main");
+	return table != NULL && IsOrdinaryTable(table) ? table->tnum : 0;
+}
+
 static bool rowsIsAppended(const struct row_watcher *watcher, const Table *table)
 {
 	return table->iPKey < 0 && table->pIndex == NULL && watcher->appended_table != NULL && sqlite3StrICmp(table->zName, watcher->appended_table) == 0;

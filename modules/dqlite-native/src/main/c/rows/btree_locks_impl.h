@@ -28,7 +28,7 @@ static struct row_watcher *rowsWatcherOfCall(sqlite3_context *context)
 {
 	sqlite3 *db = sqlite3_context_db_handle(context);
 	sqlite3_result_int(context, true);
-	return db->pRowWatcher != NULL && db->pRowWatcher->level >= WATCH_KEYS ? db->pRowWatcher : NULL;
+	return db->pRowWatcher != NULL && (db->pRowWatcher->level >= WATCH_KEYS || pagesAreOwn(db)) ? db->pRowWatcher : NULL;
 }
 
 static void rowsLock(sqlite3_context *context, struct row_watcher *watcher, sqlite3_value **arguments, Pgno root, uint64_t key)

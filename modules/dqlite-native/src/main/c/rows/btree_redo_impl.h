@@ -58,13 +58,19 @@ void btree_rows_end_private(sqlite3 *db)
 	}
 }
 
-int btree_rows_begin_redo(sqlite3 *db)
+/* SQLite would open all savepoints at once, before the changes that they follow. */
+static int rowsBeginWriting(sqlite3 *db)
 {
-	/* SQLite would open all savepoints at once, before the changes that they follow. */
 	const int savepoints = db->nSavepoint;
 	db->nSavepoint = 0;
-	int rc = sqlite3BtreeBeginTrans(db->aDb[0].pBt, 1, NULL);
+	const int rc = sqlite3BtreeBeginTrans(db->aDb[0].pBt, 1, NULL);
 	db->nSavepoint = savepoints;
+	return rc;
+}
+
+int btree_rows_begin_redo(sqlite3 *db)
+{
+	int rc = rowsBeginWriting(db);
 	char *error = NULL;
 	rc = rc == SQLITE_OK && !DbHasProperty(db, 0, DB_SchemaLoaded) ? sqlite3Init(db, &error) : rc;
 	sqlite3DbFree(db, error);
@@ -77,14 +83,20 @@ int btree_rows_redo_savepoints(sqlite3 *db, int count)
 }
 
 /* The search comes first, so that the trace can tell a new row from a changed one. */
-static int rowsPut(BtCursor *cursor, i64 rowid, const struct row_change *change, const void *data)
+static int rowsPut(BtCursor *cursor, i64 rowid, BtreePayload row)
 {
 	int order;
+	row.nKey = rowid;
 	const int rc = sqlite3BtreeTableMoveto(cursor, rowid, 0, &order);
-	return rc == SQLITE_OK ? sqlite3BtreeInsert(cursor, &(BtreePayload){ .nKey = rowid, .pData = data, .nData = (int)change->size }, 0, order) : rc;
+	return rc == SQLITE_OK ? sqlite3BtreeInsert(cursor, &row, 0, order) : rc;
 }
 
-static int rowsAppend(BtCursor *cursor, const struct row_change *change, const void *data)
+static BtreePayload rowsRecordOf(const struct row_change *change, const void *data)
+{
+	return (BtreePayload){ .pData = data, .nData = (int)change->size };
+}
+
+static int rowsAppend(BtCursor *cursor, BtreePayload row)
 {
 	int is_empty;
 	const int rc = sqlite3BtreeLast(cursor, &is_empty);
@@ -92,7 +104,36 @@ static int rowsAppend(BtCursor *cursor, const struct row_change *change, const v
 		return rc;
 	}
 	const i64 last = is_empty ? 0 : sqlite3BtreeIntegerKey(cursor);
-	return last < LARGEST_INT64 ? rowsPut(cursor, last + 1, change, data) : SQLITE_FULL;
+	return last < LARGEST_INT64 ? rowsPut(cursor, last + 1, row) : SQLITE_FULL;
+}
+
+static int rowsAppendTo(sqlite3 *db, Pgno root, const BtreePayload *row)
+{
+	BtCursor cursor;
+	sqlite3BtreeCursorZero(&cursor);
+	int rc = sqlite3BtreeCursor(db->aDb[0].pBt, root, BTREE_WRCSR, NULL, &cursor);
+	rc = rc == SQLITE_OK ? rowsAppend(&cursor, *row) : rc;
+	sqlite3BtreeCloseCursor(&cursor);
+	return rc;
+}
+
+/* Visits the rows of a table with rowids, until the function fails or returns SQLITE_DONE. */
+static int rowsScan(sqlite3 *db, Pgno root, int flags, int (*visit)(void *context, BtCursor *cursor, Mem *record), void *context)
+{
+	BtCursor cursor;
+	int is_empty = true;
+	sqlite3BtreeCursorZero(&cursor);
+	int rc = sqlite3BtreeCursor(db->aDb[0].pBt, root, flags, NULL, &cursor);
+	rc = rc == SQLITE_OK ? sqlite3BtreeFirst(&cursor, &is_empty) : rc;
+	while (rc == SQLITE_OK && !is_empty) {
+		Mem record;
+		rc = rowsReadEntry(db, &cursor, &record);
+		rc = rc == SQLITE_OK ? visit(context, &cursor, &record) : rc;
+		sqlite3VdbeMemRelease(&record);
+		rc = rc == SQLITE_OK ? sqlite3BtreeNext(&cursor, 0) : rc;
+	}
+	sqlite3BtreeCloseCursor(&cursor);
+	return rc == SQLITE_DONE ? SQLITE_OK : rc;
 }
 
 /* Returns SQLITE_NOTFOUND if the row of the cursor is another counter. */
@@ -107,7 +148,7 @@ static int rowsRaiseAt(sqlite3 *db, BtCursor *cursor, const struct row_change *c
 	if (rc != SQLITE_OK || !is_same) {
 		return rc != SQLITE_OK ? rc : SQLITE_NOTFOUND;
 	}
-	return stored.value < own.value ? rowsPut(cursor, sqlite3BtreeIntegerKey(cursor), change, data) : SQLITE_OK;
+	return stored.value < own.value ? rowsPut(cursor, sqlite3BtreeIntegerKey(cursor), rowsRecordOf(change, data)) : SQLITE_OK;
 }
 
 /* Another transaction may have made the first row of this counter, or of another one. */
@@ -125,7 +166,7 @@ static int rowsRaise(sqlite3 *db, BtCursor *cursor, const struct row_change *cha
 			return raised;
 		}
 	}
-	return rc == SQLITE_OK || rc == SQLITE_DONE ? rowsAppend(cursor, change, data) : rc;
+	return rc == SQLITE_OK || rc == SQLITE_DONE ? rowsAppend(cursor, rowsRecordOf(change, data)) : rc;
 }
 
 /* The row locks should make SQLITE_ABORT impossible. It keeps a mistake in them out of the index. */
@@ -149,6 +190,14 @@ static int rowsRemove(BtCursor *cursor, i64 rowid)
 	int is_missing;
 	const int rc = sqlite3BtreeTableMoveto(cursor, rowid, 0, &is_missing);
 	return rc != SQLITE_OK ? rc : is_missing ? SQLITE_ABORT : sqlite3BtreeDelete(cursor, 0);
+}
+
+static int pagesChangeAppended(const BtCursor *cursor, const BtreePayload *row);
+
+static int rowsRedoAppend(const struct watched_tree *tree, BtreePayload row)
+{
+	const int rc = pagesChangeAppended(tree->cursor, &row);
+	return rc == SQLITE_NOTFOUND ? rowsAppend(tree->cursor, row) : rc;
 }
 
 static int rowsOpenCursor(sqlite3 *db, struct watched_tree *tree)
@@ -178,11 +227,11 @@ int btree_rows_redo(sqlite3 *db, const struct row_change *change, const void *da
 	}
 	switch (change->action) {
 		case ROW_PUT:
-			return rowsPut(tree->cursor, change->rowid, change, data);
+			return rowsPut(tree->cursor, change->rowid, rowsRecordOf(change, data));
 		case ROW_REMOVE:
 			return rowsRemove(tree->cursor, change->rowid);
 		case ROW_APPEND:
-			return rowsAppend(tree->cursor, change, data);
+			return rowsRedoAppend(tree, rowsRecordOf(change, data));
 		default:
 			return rowsRaise(db, tree->cursor, change, data);
 	}

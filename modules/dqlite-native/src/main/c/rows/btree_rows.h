@@ -63,7 +63,7 @@ struct row_watcher {
 
 	/* The record ends with `zeros` bytes that `data` lacks. */
 	int (*changes)(struct row_watcher *watcher, const struct row_change *change, const void *data, uint32_t zeros);
-	/* Before a program does anything: for each table that it may write, by the root of its rows */
+	/* Before a program does anything: for each table that it may write, by the root of its rows. Removing a parent counts for its children. */
 	int (*uses_table)(struct row_watcher *watcher, uint32_t table, bool writes);
 	/* Around the changes by which an UPDATE removes the old keys of one row, and puts the new ones */
 	void (*rewrites_row)(struct row_watcher *watcher, bool begins);
@@ -86,6 +86,8 @@ struct row_watcher {
 	int old_row;        /* while the keys of an UPDATE are compiled: its registers, or 0 */
 	int kept_key;       /* the register that says whether it leaves the present foreign key as it is, or 0 */
 	struct watched_trees *trees;
+	bool has_removed_appended; /* a row, in its transaction. The watcher clears this */
+	struct own_pages *pages; /* of btree_pages.h, or NULL */
 	struct {
 		struct sqlite3_stmt *query; /* or NULL */
 		int64_t most_pages;         /* in the cache */
@@ -127,6 +129,9 @@ uint64_t btree_rows_counter(const struct row_watcher *watcher, const char *table
 
 /* The name of the table to which a b-tree belongs, or NULL. No statement may be running. */
 const char *btree_rows_table(struct sqlite3 *db, uint32_t root);
+
+/* The root of a table in the main database, or 0 */
+uint32_t btree_rows_root(struct sqlite3 *db, const char *table);
 
 int btree_rows_savepoints(struct sqlite3 *db);
 bool btree_rows_is_idle(struct sqlite3 *db);

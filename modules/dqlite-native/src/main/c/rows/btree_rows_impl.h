@@ -10,6 +10,7 @@
 #include "btree_locks_impl.h"
 #include "btree_tables_impl.h"
 #include "btree_redo_impl.h"
+#include "btree_pages_impl.h"
 #include "btree_traces_impl.h"
 
 /* Returns the watcher if it wants to know this much about a b-tree. */
@@ -19,16 +20,22 @@ static struct row_watcher *rowsWatcher(sqlite3 *db, const Btree *btree, enum wat
 	return watcher != NULL && watcher->level >= level && btree == db->aDb[0].pBt ? watcher : NULL;
 }
 
+/* On own pages, it needs no keys, but may refuse a statement all the same. */
+static struct row_watcher *rowsRefuser(sqlite3 *db)
+{
+	return rowsWatcher(db, db->aDb[0].pBt, pagesAreOwn(db) ? WATCH_COUNTERS : WATCH_KEYS);
+}
+
 static int rowsWriteOtherwise(sqlite3 *db)
 {
-	struct row_watcher *watcher = rowsWatcher(db, db->aDb[0].pBt, WATCH_KEYS);
+	struct row_watcher *watcher = rowsRefuser(db);
 	return watcher != NULL ? watcher->writes_otherwise(watcher) : SQLITE_OK;
 }
 
 /* Each change of a page passes here, so a way of writing that we don't know can't go unnoticed. A COMMIT has nothing left to put back. */
 static int rowsWritePage(sqlite3 *db)
 {
-	return db->pRowWatcher->is_reported || db->nVdbeWrite == 0 ? SQLITE_OK : rowsWriteOtherwise(db);
+	return db->pRowWatcher->is_reported || db->nVdbeWrite == 0 || pagesAreOwn(db) ? SQLITE_OK : rowsWriteOtherwise(db);
 }
 
 static int rowsAvoidShortcuts(sqlite3 *db)
@@ -68,7 +75,7 @@ static int rowsReportInsert(const Vdbe *program, struct row_watcher *watcher, co
 {
 	sqlite3 *db = program->db;
 	const Table *counters = db->aDb[0].pSchema->pSeqTab;
-	const bool is_counter = counters != NULL && counters->tnum == cursor->pgnoRoot;
+	const bool is_counter = counters != NULL && pagesRoot(cursor->pBtree, counters->tnum) == cursor->pgnoRoot;
 	/* SQL that names sqlite_sequence sets more flags. */
 	const bool raises = is_counter && op->p5 == OPFLAG_APPEND;
 	if (raises) {
@@ -99,7 +106,11 @@ static int rowsInsert(Vdbe *program, const VdbeOp *op, BtCursor *cursor, const B
 	if (watcher == NULL) {
 		return sqlite3BtreeInsert(cursor, row, flags, seek_result);
 	}
-	int rc = rowsReportInsert(program, watcher, op, cursor, row);
+	int rc = pagesChangeAppended(cursor, (op->p5 & (OPFLAG_APPEND | OPFLAG_PREFORMAT)) == OPFLAG_APPEND ? row : NULL);
+	if (rc != SQLITE_NOTFOUND) {
+		return rc;
+	}
+	rc = rowsReportInsert(program, watcher, op, cursor, row);
 	watcher->is_reported = true;
 	rc = rc == SQLITE_OK ? sqlite3BtreeInsert(cursor, row, flags, seek_result) : rc;
 	watcher->is_reported = false;
@@ -118,6 +129,7 @@ static int rowsReportDelete(const Vdbe *program, struct row_watcher *watcher, Bt
 		return watcher->writes_otherwise(watcher);
 	}
 	if (tree->index == NULL) {
+		watcher->has_removed_appended |= tree->is_appended;
 		return rowsReport(program, tree, (struct row_change){ .action = ROW_REMOVE, .rowid = sqlite3BtreeIntegerKey(cursor) }, NULL, 0);
 	}
 	Mem entry;
@@ -133,10 +145,14 @@ static int rowsReportDelete(const Vdbe *program, struct row_watcher *watcher, Bt
 static int rowsDelete(Vdbe *program, BtCursor *cursor, u8 flags)
 {
 	struct row_watcher *watcher = rowsWatcher(program->db, cursor->pBtree, WATCH_KEYS);
+	int rc = pagesChangeAppended(cursor, NULL);
+	if (rc != SQLITE_NOTFOUND) {
+		return rc;
+	}
 	if (watcher == NULL || (cursor->eState != CURSOR_VALID && cursor->eState < CURSOR_REQUIRESEEK)) {
 		return sqlite3BtreeDelete(cursor, flags);
 	}
-	int rc = restoreCursorPosition(cursor);
+	rc = restoreCursorPosition(cursor);
 	if (rc != SQLITE_OK || cursor->eState != CURSOR_VALID) {
 		return rc;
 	}
@@ -195,7 +211,7 @@ static void rowsRewrite(sqlite3 *db, int begins)
 
 static int rowsEndWrites(sqlite3 *db, int rc)
 {
-	struct row_watcher *watcher = rowsWatcher(db, db->aDb[0].pBt, WATCH_KEYS);
+	struct row_watcher *watcher = rowsRefuser(db);
 	const int refusal = watcher != NULL && (rc == SQLITE_OK || (rc & 0xff) == SQLITE_CONSTRAINT) ? watcher->ends_writes(watcher) : SQLITE_OK;
 	return refusal != SQLITE_OK ? refusal : rc;
 }
@@ -308,6 +324,15 @@ static void rowsCodeRow(Parse *parse, Table *table, int cursor, enum row_action 
 static void rowsCodeLock(Parse *parse, Table *table, int cursor)
 {
 	rowsCodeRow(parse, table, cursor, KEY_LOCK);
+}
+
+static void rowsCodeChild(Parse *parse, Table *table, int cursor)
+{
+	const int first = sqlite3VdbeCurrentAddr(parse->pVdbe);
+	rowsCodeLock(parse, table, cursor);
+	if (sqlite3VdbeCurrentAddr(parse->pVdbe) > first) {
+		sqlite3VdbeChangeP5(parse->pVdbe, ROWS_OF_CHILD);
+	}
 }
 
 static void rowsCodeMeet(Parse *parse, Table *table, int cursor)

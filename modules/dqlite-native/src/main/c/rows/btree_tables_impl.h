@@ -3,34 +3,70 @@
 
 /* A part of btree_rows_impl.h: what a program will do, as its instructions tell. */
 
+/* P5 of an OP_RowKey for the children of a parent that may be removed */
+enum { ROWS_OF_CHILD = 1 };
+
+static const Table *rowsTableOf(sqlite3 *db, int root)
+{
+	const struct watched_tree *tree = rowsTree(db, (Pgno)root);
+	Index *index;
+	return tree != NULL ? tree->table : rowsFindTable(db, (Pgno)root, &index);
+}
+
+static bool rowsOpensMain(const VdbeOp *op)
+{
+	const bool opens = op->opcode == OP_OpenRead || op->opcode == OP_ReopenIdx || op->opcode == OP_OpenWrite;
+	return opens && op->p3 == 0 && (op->p5 & OPFLAG_P2ISREG) == 0;
+}
+
 /* Returns NULL unless the instruction opens a b-tree of a table in the main database. */
 static const Table *rowsTableOpenedBy(sqlite3 *db, const VdbeOp *op)
 {
-	const bool opens = op->opcode == OP_OpenRead || op->opcode == OP_ReopenIdx || op->opcode == OP_OpenWrite;
-	if (!opens || op->p3 != 0 || (op->p5 & OPFLAG_P2ISREG) != 0 || op->p2 == SCHEMA_ROOT) {
-		return NULL;
-	}
-	const struct watched_tree *tree = rowsTree(db, (Pgno)op->p2);
-	Index *index;
-	return tree != NULL ? tree->table : rowsFindTable(db, (Pgno)op->p2, &index);
+	return rowsOpensMain(op) && op->p2 != SCHEMA_ROOT ? rowsTableOf(db, op->p2) : NULL;
 }
 
-/* SQLite's own tables have counters and statistics. Appended rows are put in order by their commits. */
-static bool rowsIsShared(const struct row_watcher *watcher, const Table *table, bool writes)
-{
-	return sqlite3StrNICmp(table->zName, "sqlite_", 7) == 0 || (writes && rowsIsAppended(watcher, table));
-}
-
-static int rowsUseTables(sqlite3 *db, const VdbeOp *ops, int count)
+/* Each transaction has its own counters and appended rows, which are merged. Nobody relies on the statistics that it has read. */
+static int rowsUseTable(sqlite3 *db, const Table *table, bool writes)
 {
 	struct row_watcher *watcher = db->pRowWatcher;
-	int rc = SQLITE_OK;
-	for (int i = 0; i < count && rc == SQLITE_OK; i++) {
-		const bool writes = ops[i].opcode == OP_OpenWrite;
-		const Table *table = writes || watcher->guards_tables ? rowsTableOpenedBy(db, &ops[i]) : NULL;
-		if (table != NULL && !rowsIsShared(watcher, table, writes)) {
-			rc = watcher->uses_table(watcher, table->tnum, writes);
-		}
+	if (table == NULL || table == db->aDb[0].pSchema->pSeqTab) {
+		return SQLITE_OK;
+	}
+	const bool is_shared = writes ? rowsIsAppended(watcher, table) : sqlite3StrNICmp(table->zName, "sqlite_", 7) == 0;
+	return is_shared ? SQLITE_OK : watcher->uses_table(watcher, table->tnum, writes);
+}
+
+/* For a change of a table as a whole. Nothing tells who has appended rows. */
+static int rowsRedefineTable(sqlite3 *db, const Table *table)
+{
+	struct row_watcher *watcher = db->pRowWatcher;
+	return table != NULL && rowsIsAppended(watcher, table) ? watcher->writes_otherwise(watcher) : rowsUseTable(db, table, true);
+}
+
+static int rowsUseTableOf(sqlite3 *db, const VdbeOp *op)
+{
+	struct row_watcher *watcher = db->pRowWatcher;
+	const bool writes = op->opcode == OP_OpenWrite;
+	if (op->opcode == OP_RowKey && op->p5 == ROWS_OF_CHILD) {
+		return rowsUseTable(db, rowsTableOf(db, op->p2), true);
+	}
+	if (rowsOpensMain(op) && op->p2 != SCHEMA_ROOT) {
+		return writes || watcher->guards_tables ? rowsUseTable(db, rowsTableOf(db, op->p2), writes) : SQLITE_OK;
+	}
+	/* Without own pages, the pager reports the rest. */
+	if ((op->opcode == OP_Clear && op->p2 == 0) || (op->opcode == OP_Destroy && op->p3 == 0)) {
+		return pagesAreOwn(db) ? rowsRedefineTable(db, rowsTableOf(db, op->p1)) : SQLITE_OK;
+	}
+	const bool defines = (writes && rowsOpensMain(op)) || ((op->opcode == OP_SetCookie || op->opcode == OP_CreateBtree) && op->p1 == 0);
+	return defines && pagesAreOwn(db) ? watcher->uses_table(watcher, SCHEMA_ROOT, true) : SQLITE_OK;
+}
+
+/* The watcher learns of all, also after a refusal. */
+static int rowsUseTables(sqlite3 *db, const VdbeOp *ops, int count, int rc)
+{
+	for (int i = 0; i < count; i++) {
+		const int used = rowsUseTableOf(db, &ops[i]);
+		rc = rc == SQLITE_OK ? used : rc;
 	}
 	return rc;
 }
@@ -40,12 +76,12 @@ static int rowsBeginProgram(const Vdbe *program)
 {
 	sqlite3 *db = program->db;
 	const struct row_watcher *watcher = db->pRowWatcher;
-	if (db->init.busy || (!watcher->guards_tables && (watcher->level < WATCH_KEYS || program->readOnly))) {
+	if (db->init.busy || (!watcher->guards_tables && ((watcher->level < WATCH_KEYS && !pagesAreOwn(db)) || program->readOnly))) {
 		return SQLITE_OK;
 	}
-	int rc = rowsUseTables(db, program->aOp, program->nOp);
-	for (const SubProgram *part = program->pProgram; part != NULL && rc == SQLITE_OK; part = part->pNext) {
-		rc = rowsUseTables(db, part->aOp, part->nOp);
+	int rc = rowsUseTables(db, program->aOp, program->nOp, SQLITE_OK);
+	for (const SubProgram *part = program->pProgram; part != NULL; part = part->pNext) {
+		rc = rowsUseTables(db, part->aOp, part->nOp, rc);
 	}
 	return rc;
 }

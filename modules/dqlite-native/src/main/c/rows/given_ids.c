@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "btree_pages.h"
 #include "btree_rows.h"
 #include "rules.h"
 
@@ -270,8 +271,9 @@ static void given_id(sqlite3_context *context, int count, sqlite3_value **argume
 	const struct id_counter *counter = table != NULL ? find(writer->ids, writer->database, table) : NULL;
 	const int64_t given = counter != NULL ? counter->given : NO_ID;
 	pthread_mutex_unlock(&writer->ids->mutex);
-	if (writer->refusal != SQLITE_OK) {
-		sqlite3_result_error_code(context, writer->refusal);
+	const int refusal = writer->refusal == SQLITE_OK && table != NULL ? btree_pages_use_counter(writer->db, table) : writer->refusal;
+	if (refusal != SQLITE_OK) {
+		sqlite3_result_error_code(context, refusal);
 	} else if (given != NO_ID) {
 		sqlite3_result_int64(context, given);
 	}

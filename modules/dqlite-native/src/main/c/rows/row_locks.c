@@ -3,6 +3,7 @@
 #include <sqlite3.h>
 #include <stdlib.h>
 
+#include "detached.h"
 #include "rules.h"
 
 /* A log may always take this much, so that a large transaction can't make the small ones wait for it. */
@@ -19,9 +20,9 @@ void row_locks_init(struct row_locks *locks, struct row_budget *budget, const ch
 	sqlite3_randomness(sizeof locks->seed, &locks->seed);
 }
 
-static bool are_strangers(const struct row_writer *first, const struct row_writer *second)
+bool row_writers_are_family(const struct row_writer *first, const struct row_writer *second)
 {
-	return first->family == 0 || first->family != second->family;
+	return first->family != 0 && first->family == second->family;
 }
 
 static bool has_what(const struct row_writer *holder, const struct row_writer *waiter, const struct row_wait *wait)
@@ -31,8 +32,12 @@ static bool has_what(const struct row_writer *holder, const struct row_writer *w
 			return (key_set_holds(&holder->log.keys, wait->key) & wait->holds) != 0;
 		case WAITS_FOR_GUARD:
 		case WAITS_FOR_USERS:
-			return (table_set_has(&holder->guarded, wait->root) || (wait->kind == WAITS_FOR_USERS && table_set_has(&holder->written, wait->root))) &&
-			       are_strangers(holder, waiter);
+			if (row_writers_are_family(holder, waiter)) {
+				return detached_owns(holder, wait->root);
+			}
+			return table_set_has(&holder->guarded, wait->root) || (wait->kind == WAITS_FOR_USERS && table_set_has(&holder->written, wait->root));
+		case WAITS_FOR_TABLES:
+			return detached_table_in_the_way(holder, waiter) != 0;
 		default:
 			return wait->kind == WAITS_FOR_ALL && !holder->is_blank;
 	}
@@ -45,7 +50,7 @@ bool row_writer_blocks(const struct row_writer *holder, const struct row_writer 
 
 uint32_t row_writer_guards_against(const struct row_writer *holder, const struct row_writer *other)
 {
-	return are_strangers(holder, other) ? table_set_common(&holder->guarded, &other->written) : 0;
+	return row_writers_are_family(holder, other) ? 0 : table_set_common(&holder->guarded, &other->written);
 }
 
 static bool is_blocked(const struct row_writer *writer, struct row_wait wait)
@@ -94,6 +99,9 @@ static struct tree_number *add_number(struct row_writer *writer, uint64_t name)
 static int writes_otherwise(struct row_watcher *watcher)
 {
 	struct row_writer *writer = writer_of(watcher);
+	if (writer->is_detached) {
+		return detached_uses_all(writer);
+	}
 	const int rv = require(writer, (struct row_wait){ .kind = WAITS_FOR_ALL });
 	if (rv == SQLITE_OK) {
 		ASSERT_LOCK_RULE(3, !writer->is_parked);
@@ -115,6 +123,9 @@ static int add_table(struct row_writer *writer, struct table_set *set, struct ro
 static int uses_table(struct row_watcher *watcher, uint32_t table, bool writes)
 {
 	struct row_writer *writer = writer_of(watcher);
+	if (writer->is_detached) {
+		return detached_uses_table(writer, table, writes);
+	}
 	ASSERT_LOCK_RULE(1, !writer->is_parked);
 	const struct row_wait users = { .kind = watcher->level >= WATCH_KEYS && !writer->passes_users ? WAITS_FOR_USERS : WAITS_FOR_NOTHING, .root = table };
 	const int rv = watcher->guards_tables ? add_table(writer, &writer->guarded, users) : SQLITE_OK;
@@ -184,7 +195,7 @@ static struct row_wait wait_for_children(uint64_t key, const struct row_change *
 
 static bool would_wait(struct row_watcher *watcher, const struct row_change *change)
 {
-	return is_blocked(writer_of(watcher), wait_for(change));
+	return !writer_of(watcher)->is_detached && is_blocked(writer_of(watcher), wait_for(change));
 }
 
 static bool may_remove_parent(const struct row_writer *writer, const struct row_change *change)
@@ -217,9 +228,22 @@ static int keep_key(struct row_writer *writer, struct row_change change)
 	return !is_wanted || row_log_add(&writer->log, &change, NULL, 0) ? SQLITE_OK : SQLITE_NOMEM;
 }
 
+static int outgrows_log(struct row_writer *writer)
+{
+	if (!writer->is_too_large || !writer->may_detach || !btree_pages_are_possible(writer->db)) {
+		return writes_otherwise(&writer->watcher);
+	}
+	detached_want_tables(writer, false);
+	return ROWS_MUST_WAIT;
+}
+
+/* A detached one only hears of explicit locks. */
 static int changes(struct row_watcher *watcher, const struct row_change *reported, const void *data, uint32_t zeros)
 {
 	struct row_writer *writer = writer_of(watcher);
+	if (writer->is_detached) {
+		return reported->root != 0 ? detached_uses_table(writer, reported->root, true) : detached_uses_all(writer);
+	}
 	ASSERT_LOCK_RULE(1, !writer->is_parked);
 	struct row_change change = *reported;
 	int rv = change.is_explicit && change.root != 0 ? uses_table(watcher, change.root, true) : SQLITE_OK;
@@ -235,7 +259,7 @@ static int changes(struct row_watcher *watcher, const struct row_change *reporte
 		row_log_keep_key(&writer->log, writer->rewrite_from, change.key);
 	}
 	if (writer->level == WATCH_CHANGES) {
-		return keep(writer, &change, data, zeros) ? SQLITE_OK : writes_otherwise(watcher);
+		return keep(writer, &change, data, zeros) ? SQLITE_OK : outgrows_log(writer);
 	}
 	return keep_key(writer, change);
 }
@@ -251,7 +275,7 @@ static int ends_writes(struct row_watcher *watcher)
 {
 	struct row_writer *writer = writer_of(watcher);
 	uint32_t place = writer->log.statement;
-	int rv = require(writer, (struct row_wait){ 0 });
+	int rv = writer->wait.kind == WAITS_FOR_NOTHING ? SQLITE_OK : ROWS_MUST_WAIT;
 	for (const struct row_change *gone; rv == SQLITE_OK && (gone = row_log_next_gone(&writer->log, &place)) != NULL;) {
 		rv = require(writer, wait_for_children(gone->key, gone));
 		rv = rv == SQLITE_OK && gone->is_index ? require(writer, wait_for_children(gone->parent, gone)) : rv;
@@ -287,12 +311,16 @@ static int64_t takes_rowid(struct row_watcher *watcher, uint32_t root, int64_t r
 	return taken >= rowid ? taken + 1 : rowid;
 }
 
+/* A detached one is parked while it counts. */
 static void counts(struct row_watcher *watcher, uint64_t counter, int64_t value)
 {
-	struct tree_number *last = add_number(writer_of(watcher), counter);
+	struct row_writer *writer = writer_of(watcher);
+	pthread_mutex_lock(&writer->locks->mutex);
+	struct tree_number *last = add_number(writer, counter);
 	if (last != NULL) {
 		last->value = value;
 	}
+	pthread_mutex_unlock(&writer->locks->mutex);
 }
 
 static uint64_t counter_of(const struct row_writer *writer, sqlite3_value *table)
@@ -312,13 +340,28 @@ static void last_id(sqlite3_context *context, int count, sqlite3_value **argumen
 	}
 }
 
-/* The counter itself lacks the IDs of those who are parked. */
+static bool is_owned_by_stranger(const struct row_writer *writer, sqlite3_value *table)
+{
+	const char *name = (const char *)sqlite3_value_text(table);
+	const uint32_t root = name != NULL ? btree_rows_root(writer->db, name) : 0;
+	pthread_mutex_lock(&writer->locks->mutex);
+	const struct row_writer *other = writer->locks->parked;
+	while (other != NULL && (!detached_owns(other, root) || row_writers_are_family(other, writer))) {
+		other = other->next;
+	}
+	pthread_mutex_unlock(&writer->locks->mutex);
+	return other != NULL;
+}
+
+/* The counter itself lacks the IDs of those who are parked. The owner of the table may be taking further ones right now. */
 static void parked_id(sqlite3_context *context, int count, sqlite3_value **arguments)
 {
 	(void)count;
 	const struct row_writer *writer = sqlite3_user_data(context);
 	const int64_t highest = highest_parked(writer->locks, counter_of(writer, arguments[0]));
-	if (highest != INT64_MIN) {
+	if (is_owned_by_stranger(writer, arguments[0])) {
+		sqlite3_result_error_code(context, ROWS_ARE_LOCKED);
+	} else if (highest != INT64_MIN) {
 		sqlite3_result_int64(context, highest);
 	}
 }
@@ -353,6 +396,7 @@ void row_writer_close(struct row_writer *writer)
 	row_writer_end(writer);
 	table_set_free(&writer->written);
 	table_set_free(&writer->guarded);
+	table_set_free(&writer->wanted);
 	btree_rows_watch(writer->db, NULL);
 }
 
@@ -365,15 +409,18 @@ void row_writer_begin(struct row_writer *writer, enum watch_level level)
 void row_writer_end(struct row_writer *writer)
 {
 	row_writer_unpark(writer);
+	btree_pages_close(writer->db);
 	row_log_clear(&writer->log);
 	free(writer->numbers);
 	writer->numbers = NULL;
 	writer->number_count = 0;
 	writer->appended_root = 0;
 	writer->family = 0;
-	writer->written.count = 0;
+	writer->written.count = writer->wanted.count = 0;
 	writer->guarded.count = sqlite3_get_autocommit(writer->db) ? 0 : writer->guarded.count;
-	writer->is_too_large = writer->lacks_keys = false;
+	writer->is_too_large = writer->lacks_keys = writer->watcher.has_removed_appended = false;
+	writer->is_detached = writer->owns_all = writer->is_redone = writer->has_new_tables = false;
+	writer->step = (struct schema_step){ 0 };
 	writer->level = writer->watcher.level = WATCH_NOTHING;
 }
 
@@ -386,6 +433,7 @@ int row_writer_begin_statement(struct row_writer *writer)
 {
 	ASSERT_LOCK_RULE(1, !writer->is_parked);
 	writer->wait = (struct row_wait){ 0 };
+	writer->wanted.count = 0;
 	writer->has_company = writer->locks->parked != NULL;
 	writer->earlier_guards = writer->guarded.count;
 	writer->is_rewriting = false;
@@ -407,9 +455,26 @@ static void count_parked(struct row_writer *writer, size_t size)
 	writer->parked_size = size;
 }
 
+/* Its tables stand for all keys but those of advisory locks. */
+static void forget_changes(struct row_writer *writer)
+{
+	pthread_mutex_lock(&writer->locks->mutex);
+	row_log_keep_advisory_locks(&writer->log);
+	pthread_mutex_unlock(&writer->locks->mutex);
+	count_parked(writer, row_log_size(&writer->log));
+	writer->schema = 0;
+}
+
 /* A statement that ends while it is parked has been given up. */
 void row_writer_end_statement(struct row_writer *writer)
 {
+	if (writer->is_parked && writer->is_redone) {
+		btree_pages_end_statement(writer->db);
+		if (writer->schema != 0 || writer->log.savepoint_count > 0) {
+			forget_changes(writer);
+		}
+	}
+	writer->wanted.count = 0;
 	if (writer->is_parked && writer->log.has_claims) {
 		pthread_mutex_lock(&writer->locks->mutex);
 		row_log_roll_back_to(&writer->log, writer->log.savepoint_count);
@@ -418,7 +483,7 @@ void row_writer_end_statement(struct row_writer *writer)
 	}
 	btree_rows_end_private(writer->db);
 	writer->watcher.level = WATCH_NOTHING;
-	writer->watcher.guards_tables = writer->passes_users = false;
+	writer->watcher.guards_tables = writer->passes_users = writer->may_detach = false;
 	writer->log.has_claims = false;
 }
 
@@ -426,17 +491,20 @@ void row_writer_end_statement(struct row_writer *writer)
 static bool ends_claims(const void *context, const struct row_change *change)
 {
 	const struct row_writer *writer = context;
-	return writer->wait.kind == WAITS_FOR_ALL || (!change->is_kept && may_remove_parent(writer, change));
+	return writer->wait.kind == WAITS_FOR_ALL || writer->wait.kind == WAITS_FOR_TABLES || (!change->is_kept && may_remove_parent(writer, change));
 }
 
 void row_writer_undo_statement(struct row_writer *writer)
 {
-	ASSERT_LOCK_RULE(7, writer->wait.kind != WAITS_FOR_NOTHING && !writer->is_parked);
+	ASSERT_LOCK_RULE(7, writer->wait.kind != WAITS_FOR_NOTHING && writer->is_parked == writer->is_detached);
 	writer->watcher.level = WATCH_NOTHING;
 	writer->watcher.guards_tables = false;
+	btree_rows_set_counts(writer->db, &writer->counts);
+	if (writer->is_detached) {
+		return btree_pages_end_statement(writer->db);
+	}
 	writer->guarded.count = writer->earlier_guards;
 	row_log_keep_claims(&writer->log, ends_claims, writer);
-	btree_rows_set_counts(writer->db, &writer->counts);
 	if (writer->log.statement == 0) {
 		btree_rows_drop_pages(writer->db);
 	}
@@ -509,21 +577,24 @@ void row_writer_unpark(struct row_writer *writer)
 
 struct key_set *row_writer_keys(struct row_writer *writer)
 {
-	return writer->level >= WATCH_KEYS && !writer->lacks_keys ? &writer->log.keys : NULL;
+	return writer->level >= WATCH_KEYS && !writer->lacks_keys && !writer->is_detached ? &writer->log.keys : NULL;
+}
+
+int row_writer_redo(struct row_writer *writer)
+{
+	const enum watch_level level = writer->watcher.level;
+	writer->watcher.level = WATCH_NOTHING;
+	const bool fits = writer->schema == 0 || btree_rows_schema(writer->db) == writer->schema;
+	const int rv = btree_rows_end_redo(writer->db, fits ? row_log_redo(&writer->log, writer->db) : SQLITE_SCHEMA);
+	writer->watcher.level = level;
+	return rv;
 }
 
 static int redo(struct row_writer *writer)
 {
-	ASSERT_LOCK_RULE(1, sqlite3_txn_state(writer->db, "main") != SQLITE_TXN_WRITE);
-	const enum watch_level level = writer->watcher.level;
-	writer->watcher.level = WATCH_NOTHING;
-	int rv = btree_rows_begin_redo(writer->db);
-	if (rv == SQLITE_OK && writer->schema != 0 && btree_rows_schema(writer->db) != writer->schema) {
-		rv = SQLITE_SCHEMA;
-	}
-	rv = btree_rows_end_redo(writer->db, rv == SQLITE_OK ? row_log_redo(&writer->log, writer->db) : rv);
-	writer->watcher.level = level;
-	return rv;
+	ASSERT_LOCK_RULE(1, sqlite3_txn_state(writer->db, "main") != SQLITE_TXN_WRITE && !writer->is_detached);
+	const int rv = btree_rows_begin_redo(writer->db);
+	return rv == SQLITE_OK ? row_writer_redo(writer) : btree_rows_end_redo(writer->db, rv);
 }
 
 int row_writer_put_back(struct row_writer *writer)

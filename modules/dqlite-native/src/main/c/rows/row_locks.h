@@ -12,6 +12,8 @@
  * A transaction may also guard each table that it uses. Then nobody else commits a change of such a table before it ends, so all that it
  * has read is still true at its own commit. Others can't begin to write the table, and those who have written it can only roll back.
  *
+ * A transaction that outgrows its log may be detached (detached.h). It then stays parked until its commit.
+ *
  * A commit that is still pending keeps its keys as well (traces.h). They refuse no statement, but make it depend on that commit.
  *
  * One thread calls these functions, except that any may put a transaction back and run its statement. rules.h has the rules.
@@ -20,6 +22,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
+#include "btree_pages.h"
 #include "row_log.h"
 #include "table_set.h"
 #include "traces.h"
@@ -48,6 +51,7 @@ struct row_wait {
 		WAITS_FOR_ALL,
 		WAITS_FOR_GUARD, /* of a table that it would write */
 		WAITS_FOR_USERS, /* who have written or guard a table that it would guard. That only spares it a conflict with them */
+		WAITS_FOR_TABLES, /* that it would own, until nobody else uses them */
 	} kind;
 	uint64_t key;
 	unsigned holds; /* that are in its way */
@@ -73,9 +77,9 @@ struct row_writer {
 	bool is_parked;
 	bool is_blank;     /* It is parked while it waits to guard its first table. It has nothing, so another one can have the whole database. */
 	bool is_too_large; /* for its share of the budget */
-	bool lacks_keys;   /* With WATCH_KEYS, it has had no room for some. */
+	bool lacks_keys;   /* With WATCH_KEYS, it has had no room for some. A detached one has had none for its tables. */
 	size_t parked_size;
-	uint32_t schema;
+	_Atomic uint32_t schema; /* in which its log has its meaning, or 0 */
 	uint32_t appended_root; /* once it has appended a row, or 0 */
 	struct row_log log;
 	struct tree_number *numbers; /* the highest rowid in each table, and the value that it has given to each counter */
@@ -83,8 +87,18 @@ struct row_writer {
 	struct table_set written; /* or locked in. A rollback to a savepoint leaves both sets as they are */
 	struct table_set guarded; /* also before its first write */
 
+	/* For detached.h. It has written each table that it owns, and guards it. */
+	bool is_detached;
+	bool owns_all;
+	bool is_redone;      /* Its own pages have got the changes of its log. */
+	bool has_new_tables; /* since its last statement */
+	struct table_set wanted;
+	struct page_limits limits;
+	struct schema_step step; /* of its commit */
+
 	/* Of its statement */
 	struct row_wait wait;
+	bool may_detach; /* in place of taking the whole database, if its log is full */
 	struct connection_counts counts;
 	uint32_t earlier_guards;
 	bool passes_users;     /* of the tables that it guards, because one of them waits for it */
@@ -130,6 +144,9 @@ void row_writer_unpark(struct row_writer *writer);
 /* Returns a code of SQLite. After a failure, the transaction must be rolled back. */
 int row_writer_put_back(struct row_writer *writer);
 
+/* The same for a connection that has begun to write, between btree_rows_begin_redo and its end, which this calls */
+int row_writer_redo(struct row_writer *writer);
+
 /*
  * The same for a query of a parked transaction, without the write lock. Its pages are dropped when the statement ends. After a failure,
  * as if they take too much memory, the transaction is as it was.
@@ -138,6 +155,8 @@ int row_writer_put_back_for(struct row_writer *writer, struct sqlite3_stmt *quer
 
 /* The keys of a transaction that has just committed, or NULL if it has held the whole database, or more keys than it could note */
 struct key_set *row_writer_keys(struct row_writer *writer);
+
+bool row_writers_are_family(const struct row_writer *first, const struct row_writer *second);
 
 /* Whether a transaction that is parked or idle holds what the statement of another one was refused for. */
 bool row_writer_blocks(const struct row_writer *holder, const struct row_writer *waiter);

@@ -222,6 +222,19 @@ void row_log_shrink(struct row_log *log)
 	log->length = log->shrunk_length = to;
 }
 
+void row_log_keep_advisory_locks(struct row_log *log)
+{
+	struct row_log kept = { 0 };
+	bool has_room = true;
+	for (uint32_t place = 0; place < log->length && has_room; place += (uint32_t)span_of(change_at(log, place))) {
+		has_room = change_at(log, place)->root != 0 || row_log_add(&kept, change_at(log, place), NULL, 0);
+	}
+	row_log_clear(has_room ? log : &kept);
+	*log = has_room ? kept : *log;
+	log->savepoint_count = 0;
+	log->statement = log->length;
+}
+
 int row_log_redo(const struct row_log *log, sqlite3 *db)
 {
 	int rv = SQLITE_OK;

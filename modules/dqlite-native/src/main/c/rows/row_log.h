@@ -52,6 +52,9 @@ void row_log_keep_claims(struct row_log *log, bool (*ends)(const void *context, 
  */
 void row_log_shrink(struct row_log *log);
 
+/* Forgets the savepoints, and all changes and keys but those of advisory locks. If memory is short, the keys stay. */
+void row_log_keep_advisory_locks(struct row_log *log);
+
 /* Puts the changes and savepoints back, between btree_rows_begin_redo and its end. */
 int row_log_redo(const struct row_log *log, struct sqlite3 *db);
 

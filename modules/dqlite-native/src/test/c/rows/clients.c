@@ -6,6 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "rows/detached.h"
+
 void database_create(struct database *database)
 {
 	static unsigned count;
@@ -103,9 +105,82 @@ static void end_statement(struct client *client)
 	}
 }
 
+static bool is_blocked(const struct row_writer *writer)
+{
+	const struct row_writer *other = writer->locks->parked;
+	while (other != NULL && (other == writer || !row_writer_blocks(other, writer))) {
+		other = other->next;
+	}
+	return other != NULL;
+}
+
+static void do_nothing(sqlite3 *db)
+{
+	(void)db;
+}
+
+static int commit_sealed(struct client *client, sqlite3_stmt *stmt)
+{
+	struct row_writer *writer = &client->writer;
+	row_writer_unpark(writer);
+	assert(row_writer_begin_statement(writer) == SQLITE_OK && detached_prepare(writer, stmt) == SQLITE_OK);
+	const int rv = step(client, stmt);
+	assert(rv == SQLITE_OK && sqlite3_get_autocommit(client->db));
+	detached_has_committed(writer);
+	return rv;
+}
+
+/* A commit that would have to wait is rolled back. */
+static int step_detached(struct client *client, sqlite3_stmt *stmt)
+{
+	struct row_writer *writer = &client->writer;
+	writer->limits = (struct page_limits){ .changed.pages = UINT32_MAX, .added.pages = UINT32_MAX };
+	int rv = ROWS_MUST_WAIT;
+	while (rv == ROWS_MUST_WAIT && !is_blocked(writer)) {
+		client->result[0] = '\0';
+		if (btree_pages_state(client->db) == PAGES_SEALED) {
+			rv = commit_sealed(client, stmt);
+			break;
+		}
+		if (writer->wait.kind != WAITS_FOR_NOTHING) {
+			detached_take(writer);
+		}
+		if (client->guards_tables) {
+			row_writer_guard_tables(writer);
+		}
+		assert(detached_begin_statement(writer, do_nothing) == SQLITE_OK);
+		rv = detached_prepare(writer, stmt);
+		assert(rv == SQLITE_OK || rv == ROWS_MUST_WAIT);
+		rv = rv == SQLITE_OK ? step(client, stmt) : rv;
+		if (writer->wait.kind != WAITS_FOR_NOTHING) {
+			rv = ROWS_MUST_WAIT;
+			row_writer_undo_statement(writer);
+		}
+	}
+	if (btree_pages_state(client->db) == PAGES_SEALED) {
+		assert(sqlite3_exec(client->db, "ROLLBACK", NULL, NULL, NULL) == SQLITE_OK);
+	}
+	end_statement(client);
+	writer->wait = (struct row_wait){ 0 };
+	return rv;
+}
+
 static int step_with_row_locks(struct client *client, sqlite3_stmt *stmt)
 {
 	struct row_writer *writer = &client->writer;
+	if (client->detaches && writer->level == WATCH_NOTHING && !sqlite3_get_autocommit(client->db)) {
+		row_writer_begin(writer, WATCH_CHANGES);
+		assert(row_writer_park(writer));
+	}
+	const bool can_detach = writer->is_parked && writer->level == WATCH_CHANGES && !writer->log.has_claims && btree_pages_are_possible(client->db);
+	if (client->detaches && can_detach && !writer->is_detached && !btree_rows_is_rollback(stmt)) {
+		writer->wait = (struct row_wait){ 0 };
+		detached_want_tables(writer, client->defines);
+		return step_detached(client, stmt);
+	}
+	if (writer->is_detached) {
+		return step_detached(client, stmt);
+	}
 	const bool lacks_pages = writer->is_parked && writer->level == WATCH_CHANGES;
 	row_writer_unpark(writer);
 	if (writer->level == WATCH_NOTHING) {

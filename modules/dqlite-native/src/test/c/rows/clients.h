@@ -20,6 +20,8 @@ struct client {
 	struct database *database;
 	bool has_row_locks;
 	bool guards_tables;
+	bool detaches;       /* before the next statement of an open transaction */
+	bool defines;        /* so it owns the schema then */
 	bool keeps_lock;     /* after its statements, so that it is not parked */
 	bool leaves_pending; /* its next commit */
 	struct row_writer writer;

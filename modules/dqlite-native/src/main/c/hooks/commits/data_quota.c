@@ -34,11 +34,24 @@ static uint64_t allowance(enum write_purpose purpose, uint64_t quota)
 	return purpose == WRITES_TO_MAINTAIN ? quota / 2 : purpose == WRITES_TO_DELETE ? quota / 8 : 0;
 }
 
+/* Those that a detached transaction may add. Its commit is counted like any other. */
+static uint32_t pages_below(struct gateway *g, uint64_t ceiling)
+{
+	sqlite3_vfs *vfs = &node_of(g)->vfs;
+	if (ceiling == 0) {
+		return UINT32_MAX;
+	}
+	const uint64_t data = page_counts_update(vfs).data;
+	const uint64_t pages = ((ceiling > data ? ceiling - data : 0) + page_counts_free_in(vfs, g->leader->db->filename)) / g->config->vfs.page_size;
+	return pages < UINT32_MAX ? (uint32_t)pages : UINT32_MAX;
+}
+
 void data_quota_before(struct exec *exec)
 {
 	struct gateway *g = exec->data;
 	struct client *client = &g->client;
-	if (!client->run.holds_write_lock) {
+	struct row_writer *rows = &g->leader->parking.rows;
+	if (!client->run.holds_write_lock && !rows->is_detached) {
 		return;
 	}
 	const uint64_t quota = data_quota(g->raft);
@@ -50,7 +63,12 @@ void data_quota_before(struct exec *exec)
 		client->purpose = purpose_of(exec, client->statement);
 	}
 	const uint64_t reserved = g->config->reserved_for_copies < quota ? g->config->reserved_for_copies : 0;
-	page_counts_set_ceiling(client->file, quota - reserved + allowance(client->purpose, quota));
+	const uint64_t ceiling = quota - reserved + allowance(client->purpose, quota);
+	if (client->run.holds_write_lock) {
+		page_counts_set_ceiling(client->file, ceiling);
+	} else {
+		rows->limits.added = (struct page_limit){ pages_below(g, ceiling), FAILURE_DATA_QUOTA };
+	}
 }
 
 static void refuse(struct gateway *g, struct handle *req, const char *what)

@@ -4,6 +4,7 @@
 
 #include "hooks/clients/hang_up.h"
 #include "hooks/node/node_limits.h"
+#include "rows/detached.h"
 #include "rows/rules.h"
 #include "src/conn.h"
 #include "src/server.h"
@@ -24,7 +25,7 @@ static struct exec *exec_at(const queue *link)
 
 static bool are_family(const struct leader *first, const struct leader *second)
 {
-	return first->parking.rows.family != 0 && first->parking.rows.family == second->parking.rows.family;
+	return row_writers_are_family(&first->parking.rows, &second->parking.rows);
 }
 
 bool lock_queue_wants_all(const struct leader *leader)
@@ -69,7 +70,8 @@ static bool blocks(const struct leader *holder, const struct leader *waiter)
 {
 	const struct row_writer *held = &holder->parking.rows;
 	const bool excludes = (holder->parking.is_exclusive || (lock_queue_wants_all(waiter) && !held->is_blank)) && !are_family(holder, waiter);
-	return holder != waiter && (excludes || row_writer_blocks(held, &waiter->parking.rows) || are_kept_apart(holder, waiter) ||
+	const bool has_schema = is_new(waiter) && detaching_defines(waiter) && detached_owns(held, ROOT_OF_SCHEMA);
+	return holder != waiter && (excludes || held->owns_all || has_schema || row_writer_blocks(held, &waiter->parking.rows) || are_kept_apart(holder, waiter) ||
 				    lock_queue_contested_table(holder, waiter) != 0);
 }
 
@@ -90,7 +92,7 @@ bool lock_queue_is_blocked(const struct leader *leader)
 /* Whether new transactions could keep a waiter from its turn for ever */
 static bool waits_for_many(const struct leader *waiter)
 {
-	return lock_queue_wants_all(waiter) || IN(waiter->parking.rows.wait.kind, WAITS_FOR_ALL, WAITS_FOR_USERS) ||
+	return lock_queue_wants_all(waiter) || IN(waiter->parking.rows.wait.kind, WAITS_FOR_ALL, WAITS_FOR_USERS, WAITS_FOR_TABLES) ||
 	       (parking_guards_tables(waiter) && is_new(waiter));
 }
 
@@ -155,6 +157,7 @@ void lock_queue_arrive(struct exec *exec)
 		parking_statement_arrived(exec->leader, exec->place.arrived_ns);
 	}
 	exec->leader->parking.is_rollback = btree_rows_is_rollback(exec->stmt);
+	detaching_arrive(exec->leader);
 }
 
 /* Returns NULL unless the session has a transaction. */
@@ -192,10 +195,16 @@ static bool has_given_up(const struct exec *exec)
 	return g->close_cb != NULL || g->client.end.code != 0 || has_hung_up(CONTAINER_OF(g, struct conn, gateway)->transport.stream);
 }
 
-/* The highest in a cycle gives way. PostgreSQL has no guards, so it would fail no other transaction for them. */
-static enum { KEEPS_ITS_PLACE, FAILS_FIRST, CAN_PASS } readiness_to_yield(const struct leader *waiter)
+/*
+ * The highest in a cycle gives way. PostgreSQL has no guards, so it would fail no other transaction for them. An owner of tables has
+ * done the most work, and the driver repeats that of the others.
+ */
+static enum { OWNS_TABLES, KEEPS_ITS_PLACE, FAILS_FIRST, CAN_PASS } readiness_to_yield(const struct leader *waiter)
 {
 	const struct row_writer *rows = &waiter->parking.rows;
+	if (rows->wait.kind == WAITS_FOR_TABLES || rows->is_detached) {
+		return OWNS_TABLES;
+	}
 	return rows->wait.kind == WAITS_FOR_USERS && (waiter->parking.mode & INSISTS) == 0 ? CAN_PASS : rows->guarded.count > 0 ? FAILS_FIRST : KEEPS_ITS_PLACE;
 }
 
@@ -236,15 +245,32 @@ static bool is_in_cycle(const struct leader *leader)
 	return waits_for(leader, leader);
 }
 
-/* A wait for the users of a table ends instead. */
-static bool is_deadlocked(struct leader *leader)
+/* Among the statements that wait, or those that the last search for a cycle has reached */
+static bool has_waiting_owner(const struct db *db, bool only_visited)
+{
+	queue *link;
+	QUEUE_FOREACH(link, &db->pending_queue)
+	{
+		const struct exec *exec = exec_at(link);
+		if ((exec->place.is_visited || !only_visited) && readiness_to_yield(exec->leader) == OWNS_TABLES) {
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Returns the failure with which a waiter gives way in a cycle, or 0. A wait for the users of a table ends without one. */
+static int break_cycle(struct leader *leader)
 {
 	struct row_writer *rows = &leader->parking.rows;
 	if (readiness_to_yield(leader) == CAN_PASS && is_in_cycle(leader)) {
 		rows->wait = (struct row_wait){ 0 };
 		rows->passes_users = true;
 	}
-	return lock_queue_is_blocked(leader) && is_in_cycle(leader);
+	if (!lock_queue_is_blocked(leader) || !is_in_cycle(leader)) {
+		return 0;
+	}
+	return readiness_to_yield(leader) != OWNS_TABLES && has_waiting_owner(leader->db, true) ? FAILURE_LOST_WRITER : FAILURE_DEADLOCK;
 }
 
 static const struct leader *blocker_in_family(const struct leader *leader)
@@ -273,7 +299,7 @@ static int refusal_of(struct exec *exec)
 	if (leader->parking.rows.family == 0 || (leader->parking.is_open && leader->parking.row_wait == 0)) {
 		return 0;
 	}
-	return blocker_in_family(leader) != NULL ? FAILURE_OWN_LOCK : is_deadlocked(leader) ? FAILURE_DEADLOCK : 0;
+	return blocker_in_family(leader) != NULL ? FAILURE_OWN_LOCK : break_cycle(leader);
 }
 
 bool lock_queue_refuses(struct exec *exec)
@@ -354,7 +380,7 @@ uint64_t lock_queue_timeout(struct exec *exec)
 		return TURN_TIMER_MILLISECONDS;
 	}
 	/* Nor does anything tell that a later waiter has closed a cycle. */
-	return readiness_to_yield(exec->leader) != KEEPS_ITS_PLACE && left > LOOK_MILLISECONDS ? LOOK_MILLISECONDS : left;
+	return left > LOOK_MILLISECONDS ? LOOK_MILLISECONDS : left;
 }
 
 /* A statement that has to run again keeps its place. */
@@ -391,8 +417,8 @@ bool lock_queue_goes_on(struct exec *exec, raft_timer_cb timer_ended)
 {
 	struct leader *leader = exec->leader;
 	struct parking *parking = &leader->parking;
-	if (readiness_to_yield(leader) != KEEPS_ITS_PLACE && parking->row_wait > 0 && is_deadlocked(leader)) {
-		parking->refusal = FAILURE_DEADLOCK;
+	const bool may_yield = readiness_to_yield(leader) > KEEPS_ITS_PLACE || has_waiting_owner(leader->db, false);
+	if (may_yield && parking->row_wait > 0 && (parking->refusal = break_cycle(leader)) != 0) {
 		return false;
 	}
 	/* Without row locks, the first timer is the deadline. */
@@ -445,7 +471,7 @@ unsigned lock_queue_waiters(const struct leader *holder)
 
 bool lock_queue_ends_transaction(int failure)
 {
-	return failure == FAILURE_ROW_TIMEOUT || failure == FAILURE_DEADLOCK || failure == FAILURE_OWN_LOCK;
+	return failure == FAILURE_ROW_TIMEOUT || failure == FAILURE_DEADLOCK || failure == FAILURE_OWN_LOCK || failure == FAILURE_LOST_WRITER;
 }
 
 /* A new transaction may wait behind a statement that waits for many. */

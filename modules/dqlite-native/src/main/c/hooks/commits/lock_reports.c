@@ -6,6 +6,7 @@
 
 #include "hooks/clients/responses.h"
 #include "hooks/node/node_limits.h"
+#include "rows/detached.h"
 #include "src/gateway.h"
 #include "src/utils.h"
 
@@ -24,7 +25,11 @@ static uint32_t awaited_table(const struct leader *waiter, struct lock_cause cau
 	if (IN(rows->wait.kind, WAITS_FOR_GUARD, WAITS_FOR_USERS)) {
 		return rows->wait.root;
 	}
-	return cause.holder->parking.rows.is_parked || cause.holder->exec == NULL ? lock_queue_contested_table(cause.holder, waiter) : 0;
+	if (!cause.holder->parking.rows.is_parked && cause.holder->exec != NULL) {
+		return 0;
+	}
+	const uint32_t wanted = rows->wait.kind == WAITS_FOR_TABLES ? detached_table_in_the_way(&cause.holder->parking.rows, rows) : 0;
+	return wanted != 0 ? wanted : lock_queue_contested_table(cause.holder, waiter);
 }
 
 static void describe_wait(char text[CLIENT_TEXT_SIZE], const struct leader *waiter, struct lock_cause cause)
@@ -39,8 +44,8 @@ static void describe_wait(char text[CLIENT_TEXT_SIZE], const struct leader *wait
 	const bool is_key = waits_for_key(waiter, cause);
 	const uint32_t root = is_key ? waiter->parking.rows.wait.root : awaited_table(waiter, cause);
 	if (is_key || root != 0) {
-		const char *table = root != 0 ? btree_rows_table(waiter->conn, root) : "";
-		const char *part = root == 0 ? "an advisory lock" : is_key ? "a row of " : "all rows of ";
+		const char *table = root > ROOT_OF_SCHEMA ? btree_rows_table(waiter->conn, root) : "";
+		const char *part = root == 0 ? "an advisory lock" : root == ROOT_OF_SCHEMA ? "the definitions" : is_key ? "a row of " : "all rows of ";
 		snprintf(text, CLIENT_TEXT_SIZE, "waited %" PRIu64 " ms for %s%.100s, which %s has held for %" PRIu64 " ms. Its last statement: %s", waited,
 			 part, table != NULL ? table : "a table", client, held, statement);
 		return;
@@ -75,6 +80,10 @@ bool lock_reports_answer(struct gateway *g, struct handle *req, int status)
 	const int refusal = g->leader->parking.refusal;
 	if (refusal == FAILURE_LOST_RESERVATION) {
 		failure(req, refusal, "the outer transaction of this write (REQUIRES_NEW) has lost its locks, so nothing was executed. Repeat the outer transaction");
+		return true;
+	}
+	if (refusal == FAILURE_LONG_WRITE) {
+		failure(req, refusal, "the statement has kept other writers waiting, and was undone. Repeat it in a transaction");
 		return true;
 	}
 	struct lock_cause cause = lock_queue_find_cause(g->leader);

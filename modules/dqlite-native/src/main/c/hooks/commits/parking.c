@@ -5,6 +5,7 @@
 #include "hooks/clients/responses.h"
 #include "hooks/node/node_limits.h"
 #include "lock_queue.h"
+#include "rows/detached.h"
 #include "rows/rules.h"
 #include "src/gateway.h"
 #include "src/protocol.h"
@@ -56,7 +57,7 @@ int handle_row_locks(struct gateway *g, struct handle *req)
 		parking->mode = request.mode;
 		parking->row_wait = request.wait;
 		parking->outer = request.outer;
-		btree_rows_avoid_shortcuts(parking->rows.db, (request.mode & (ROW_LOCKS | TABLES)) != 0);
+		btree_rows_avoid_shortcuts(parking->rows.db, (request.mode & (ROW_LOCKS | TABLES)) != 0 && (request.mode & DETACHES) == 0);
 	}
 	respond_empty(req);
 	return 0;
@@ -96,9 +97,13 @@ bool parking_guards_tables(const struct leader *leader)
 	return (parking->mode & TABLES) != 0 && !parking->needs_snapshot && !parking->is_exclusive;
 }
 
-bool parking_needs_lock(const struct leader *leader)
+bool parking_needs_lock(const struct exec *exec)
 {
-	return leader->parking.is_open && leader->parking.query != QUERY_IS_PRIVATE;
+	const struct parking *parking = &exec->leader->parking;
+	if (parking->rows.is_detached) {
+		return parking->rows.wait.kind != WAITS_FOR_NOTHING;
+	}
+	return !sqlite3_stmt_readonly(exec->stmt) || (parking->is_open && parking->query != QUERY_IS_PRIVATE);
 }
 
 /* Whoever is parked has a family, by which the queue finds what it waits for. */
@@ -180,6 +185,16 @@ static void look_again(struct raft_timer *timer)
 	}
 }
 
+bool parking_leave_lock(struct leader *holder)
+{
+	if (!parking_give_up_lock(holder)) {
+		return false;
+	}
+	raft_timer_stop(holder->raft, &holder->parking.timer);
+	raft_timer_start(holder->raft, &holder->parking.timer, 0, 0, look_again);
+	return true;
+}
+
 void parking_free_lock(struct db *db)
 {
 	struct leader *holder = db->active_leader;
@@ -239,6 +254,9 @@ static void begin_with_lock(struct leader *leader)
 		parking->opened_ns = uv_hrtime();
 	}
 	parking->is_exclusive = lock_queue_wants_all(leader);
+	/* A query may have sent rows by then. */
+	parking->rows.may_detach = !parking->is_exclusive && !sqlite3_stmt_readonly(leader->exec->stmt);
+	parking->long_write = (struct long_write){ 0 };
 	parking->loss = row_writer_begin_statement(&parking->rows) != SQLITE_OK ? SQLITE_NOMEM : SQLITE_OK;
 }
 
@@ -249,18 +267,21 @@ void parking_before_run(struct exec *exec)
 	struct gateway *g = gateway_of(leader);
 	const bool has_lock = leader->db->active_leader == leader;
 	const bool is_private = parking->query == QUERY_IS_PRIVATE;
-	ASSERT_LOCK_RULE(7, has_lock ? !is_private : !parking_needs_lock(leader) && parking->rows.is_parked == is_private);
+	const bool is_beside = is_private || parking->rows.is_detached;
+	ASSERT_LOCK_RULE(7, has_lock ? !is_private : !parking_needs_lock(exec) && parking->rows.is_parked == is_beside);
 	CHECK_LOCK_RULE(8, !has_lock || !lock_queue_is_blocked(leader));
 	/* A private query has guarded its tables in its first run. */
 	if (parking_guards_tables(leader) && !is_private && !sqlite3_get_autocommit(leader->conn)) {
 		row_writer_guard_tables(&parking->rows);
 	}
-	if (parking->rows.db == NULL || (!has_lock && !is_private)) {
+	if (parking->rows.db == NULL || (!has_lock && !is_beside)) {
 		return;
 	}
 	parking->lacks_pages = parking->rows.is_parked && parking->is_open;
 	if (has_lock) {
 		begin_with_lock(leader);
+	} else if (!is_private && parking->loss == SQLITE_OK) {
+		parking->loss = detaching_before_run(leader);
 	}
 	parking->stage = STATEMENT_RUNS;
 	parking->has_sent_rows = false;
@@ -280,11 +301,33 @@ bool parking_puts_back(const struct gateway *g)
 	return parking->loss != SQLITE_OK || (parking->lacks_pages && !btree_rows_is_rollback(g->leader->exec->stmt));
 }
 
+bool parking_puts_back_slowly(const struct gateway *g, bool were_slow)
+{
+	const struct row_writer *rows = &g->leader->parking.rows;
+	return parking_puts_back(g) && (rows->is_detached ? detached_has_work(rows, g->leader->exec->stmt) : were_slow);
+}
+
+/* Repeating the transaction would meet the same limit. */
+static int prepare_own_pages(struct leader *leader)
+{
+	const int rv = detached_prepare(&leader->parking.rows, leader->exec->stmt);
+	if ((rv & 0xff) == SQLITE_FULL) {
+		btree_pages_fail(leader->conn, rv);
+	} else if (rv != ROWS_MUST_WAIT) {
+		leader->parking.loss = rv;
+	}
+	leader->parking.lacks_pages = leader->parking.loss != SQLITE_OK;
+	return rv;
+}
+
 int parking_put_back(struct gateway *g)
 {
 	struct parking *parking = &g->leader->parking;
 	const uint64_t start = uv_hrtime();
 	ASSERT_LOCK_RULE(7, parking->stage == STATEMENT_RUNS);
+	if (parking->rows.is_detached) {
+		return parking->loss == SQLITE_OK ? prepare_own_pages(g->leader) : parking->loss;
+	}
 	const bool is_private = parking->query == QUERY_IS_PRIVATE;
 	if (parking->loss == SQLITE_OK) {
 		parking->loss = is_private ? row_writer_put_back_for(&parking->rows, g->leader->exec->stmt) : row_writer_put_back(&parking->rows);
@@ -322,8 +365,12 @@ static bool undo_and_park(struct leader *leader)
 {
 	struct parking *parking = &leader->parking;
 	row_writer_undo_statement(&parking->rows);
+	if (parking->rows.is_detached) {
+		return true;
+	}
 	/* Guards must outlast the snapshot in which their tables were read. */
-	if (!parking->is_open && (sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE || parking->rows.guarded.count > 0)) {
+	const bool keeps_tables = parking->rows.guarded.count > 0 || parking->rows.wait.kind == WAITS_FOR_TABLES;
+	if (!parking->is_open && (sqlite3_txn_state(leader->conn, NULL) == SQLITE_TXN_WRITE || keeps_tables)) {
 		open_transaction(leader);
 	}
 	return parking_give_up_lock(leader);
@@ -340,11 +387,13 @@ bool parking_repeats(struct exec *exec)
 	parking->stage = STATEMENT_HAS_RUN;
 	const bool has_ended = sqlite3_get_autocommit(leader->conn);
 	const bool moves = private_query_is_misplaced(leader);
-	if (moves ? has_ended : parking->loss != SQLITE_OK || (parking->lacks_pages && !has_ended)) {
+	const bool lacks_pages = parking->lacks_pages || (parking->rows.is_detached && !parking->rows.is_parked);
+	if (moves ? has_ended : parking->loss != SQLITE_OK || (lacks_pages && !has_ended)) {
 		lose(exec, parking->loss != SQLITE_OK ? parking->loss : SQLITE_INTERRUPT);
 		return false;
 	}
 	if (!moves && (parking->rows.wait.kind == WAITS_FOR_NOTHING || (has_ended && !parking->was_alone))) {
+		detaching_after_run(exec);
 		return false;
 	}
 	/* Its pages may have half of the statement, and only a log can tell that from the rest. */
@@ -359,11 +408,8 @@ bool parking_repeats(struct exec *exec)
 		lose(exec, SQLITE_NOMEM);
 		return false;
 	}
-	/* The next writer must not run in the middle of this statement. */
-	if (moves && private_query_move(leader)) {
-		g->client.backlog.is_known = false;
-		raft_timer_stop(leader->raft, &parking->timer);
-		raft_timer_start(leader->raft, &parking->timer, 0, 0, look_again);
+	if (moves) {
+		private_query_move(leader);
 	}
 	rewind_request(exec);
 	return true;
@@ -416,6 +462,7 @@ void parking_statement_ended(struct leader *leader)
 	rows->wait = (struct row_wait){ 0 };
 	parking->stage = STATEMENT_ARRIVED;
 	parking->query = QUERY_MAY_LEAVE;
+	parking->long_write = (struct long_write){ 0 };
 	parking->lacks_pages = false;
 	parking->loss = SQLITE_OK;
 	parking->idle_since_ns = uv_hrtime();

@@ -15,12 +15,14 @@
  *   holding   yes      no         It is parked if it is idle and another one wants the lock, if its statement is refused, or if the answer
  *                                 waits for a pending commit. One that has written what can't be logged stays here.
  *   parked    yes      yes        The queue gives its next statement the lock, which puts the changes back, and it is holding.
- *                                 A long query runs in this state (private_query.h).
+ *                                 A long query runs in this state (private_query.h), and so does all of a detached transaction but its
+ *                                 commit (detaching.h).
  */
 
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "detaching.h"
 #include "overtaking.h"
 #include "private_query.h"
 #include "rows/row_locks.h"
@@ -44,6 +46,8 @@ enum lock_mode {
 	PATIENT = 8,   /* The time of a wait begins again whenever its holder does something. */
 	TABLES = 16,   /* In place of the whole database, it may keep only the tables that it uses. Earlier releases ignore this. */
 	INSISTS = 32,  /* With that, it never passes the users of a table, as for LOCK TABLE. */
+	DETACHES = 64,      /* It is detached as soon as it is open. With TABLES it owns the schema too, and each table that it reads. */
+	REPEATS_LONG = 128, /* Its client repeats a statement that fails with FAILURE_LONG_WRITE. */
 };
 
 /* Of a connection. Times are those of uv_hrtime. */
@@ -72,6 +76,7 @@ struct parking {
 	bool is_rollback;
 	enum { STATEMENT_ARRIVED, STATEMENT_RUNS, STATEMENT_HAS_RUN } stage;
 	enum query_place query;
+	struct long_write long_write;
 	uint64_t arrived_ns;
 	uint64_t blocker; /* the family that was last in its way, or 0 */
 	bool was_alone; /* outside a transaction */
@@ -102,13 +107,15 @@ bool parking_is_logged(const struct leader *leader);
 /* Whether it has or wants its tables in place of the whole database */
 bool parking_guards_tables(const struct leader *leader);
 
-/* Whether even a statement that only reads needs the write lock */
-bool parking_needs_lock(const struct leader *leader);
+bool parking_needs_lock(const struct exec *exec);
 
 uint64_t parking_time_to_put_back(const struct leader *leader);
 
 /* Frees the lock of a connection that has to wait. Returns false if its transaction can't be parked. */
 bool parking_give_up_lock(struct leader *holder);
+
+/* The same for a statement that goes on without the lock. The next writer gets that in a later round of the loop. */
+bool parking_leave_lock(struct leader *holder);
 
 /* The same for a statement that has run in an open transaction, and whose answer has to wait. The caller passes the lock on. */
 bool parking_steps_aside(struct leader *holder);
@@ -130,6 +137,9 @@ void parking_before_run(struct exec *exec);
 
 /* Whether the next statement begins by putting changes back */
 bool parking_puts_back(const struct gateway *g);
+
+/* Whether that takes longer than a quick statement, given whether its changes did */
+bool parking_puts_back_slowly(const struct gateway *g, bool were_slow);
 
 /* Does that, on the thread of the statement. Returns a code of SQLite. */
 int parking_put_back(struct gateway *g);

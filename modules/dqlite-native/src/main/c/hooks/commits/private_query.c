@@ -45,12 +45,12 @@ bool private_query_is_misplaced(const struct leader *leader)
 	return parking->query == QUERY_LEAVES || (parking->query == QUERY_IS_PRIVATE && parking->loss != SQLITE_OK);
 }
 
-bool private_query_move(struct leader *leader)
+void private_query_move(struct leader *leader)
 {
 	struct parking *parking = &leader->parking;
 	row_writer_end_statement(&parking->rows);
-	parking->query = parking->query == QUERY_LEAVES && parking_give_up_lock(leader) ? QUERY_IS_PRIVATE : QUERY_STAYS;
+	parking->query = parking->query == QUERY_LEAVES && parking_leave_lock(leader) ? QUERY_IS_PRIVATE : QUERY_STAYS;
 	parking->loss = SQLITE_OK;
 	parking->lacks_pages = false;
-	return parking->query == QUERY_IS_PRIVATE;
+	((struct gateway *)leader->data)->client.backlog.is_known = false;
 }

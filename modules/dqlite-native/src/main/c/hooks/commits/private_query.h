@@ -30,7 +30,7 @@ bool private_query_replaces_rows(struct leader *holder);
 /* Whether a statement that has run must run again in another place */
 bool private_query_is_misplaced(const struct leader *leader);
 
-/* Moves such a statement, which has been reset. Returns whether that has freed the lock. */
-bool private_query_move(struct leader *leader);
+/* Moves such a statement, which has been reset. */
+void private_query_move(struct leader *leader);
 
 #endif

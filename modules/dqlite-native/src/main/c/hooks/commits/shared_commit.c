@@ -298,7 +298,7 @@ static uint64_t commit_before_run(const struct exec *exec)
 	if (db->active_leader == leader) {
 		return traces_find_covering_all(&db->rows.traces);
 	}
-	if (leader->parking.query == QUERY_IS_PRIVATE) {
+	if (leader->parking.query == QUERY_IS_PRIVATE || leader->parking.rows.has_new_tables) {
 		return db->rows.traces.last_number;
 	}
 	const bool is_new_read = !gateway_of(exec)->client.has_locks && sqlite3_column_count(exec->stmt) > 0;

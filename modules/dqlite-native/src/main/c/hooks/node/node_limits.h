@@ -55,6 +55,9 @@ enum {
 	FAILURE_ROW_TIMEOUT = 6 | 103 << 8,
 	FAILURE_DEADLOCK = 6 | 104 << 8,
 	FAILURE_OWN_LOCK = 6 | 105 << 8,
+
+	/* A write outside a transaction has kept others waiting, and was undone (detaching.h). */
+	FAILURE_LONG_WRITE = 6 | 107 << 8,
 };
 
 /* Sets a limit by the name of its setting, before the node starts. Returns DQLITE_MISUSE for an unknown name. */

@@ -155,7 +155,7 @@ static void watch_client(struct conn *c, struct file_state file, uint64_t now)
 	} else if (g->leader->db->active_leader == g->leader || reservation_is_held(g->leader) || g->leader->parking.is_open) {
 		if (g->leader->db->active_leader == g->leader) {
 			large_commit_tell_progress(g);
-		} else if (g->leader->parking.query == QUERY_IS_PRIVATE) {
+		} else if (g->leader->parking.query == QUERY_IS_PRIVATE || g->leader->parking.rows.is_detached) {
 			watch_reader(g, file);
 		}
 		watch_writer(g, now);

@@ -90,7 +90,7 @@ static int put_back(struct gateway *g, enum run_place place)
 /* The changes of a parked transaction take about as long as they did at first. */
 static bool puts_back_slowly(const struct gateway *g)
 {
-	return parking_puts_back(g) && (g->transaction_nanoseconds >= QUICK_TRANSACTION_NANOSECONDS || cold_reads_are_recent());
+	return parking_puts_back_slowly(g, g->transaction_nanoseconds >= QUICK_TRANSACTION_NANOSECONDS || cold_reads_are_recent());
 }
 
 static int run(struct gateway *g, raft_io_async_work_fn work, enum run_place place)

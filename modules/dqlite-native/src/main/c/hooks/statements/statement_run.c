@@ -53,7 +53,7 @@ static int progress(void *unused)
 		return run->broken_off;
 	}
 	if (run->place == WRITE_ON_LOOP || run->holds_write_lock) {
-		return run->place == ON_THREAD && private_query_breaks_off(current->leader, now - run->start);
+		return run->place == ON_THREAD && (private_query_breaks_off(current->leader, now - run->start) || detaching_breaks_off(current->leader, now - run->start));
 	}
 	if (!run->slow && run->nanoseconds + (now - run->start) > SLOW_AFTER) {
 		run->slow = true;

@@ -2,7 +2,6 @@ package io.github.dqlite4j.flyway;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
@@ -10,8 +9,8 @@ import org.flywaydb.core.api.logging.Log;
 import org.flywaydb.core.api.logging.LogFactory;
 
 /**
- * The write lock of the database, acquired before the first statement of a transaction.
- * The driver's busy timeout may be too short for a long migration of another instance, so
+ * The lock of the definitions, acquired before the first statement of a transaction. The
+ * driver's busy timeout may be too short for a long migration of another instance, so
  * this class waits as long as Flyway is configured to wait for locks.
  */
 final class WriteLock {
@@ -50,8 +49,8 @@ final class WriteLock {
 	}
 
 	private boolean tryAcquire() throws SQLException {
-		try (Statement statement = this.connection.createStatement()) {
-			statement.execute("SELECT 1 FOR UPDATE");
+		try {
+			this.connection.unwrap(HookableConnection.class).lockForMigration();
 			return true;
 		}
 		catch (SQLException ex) {

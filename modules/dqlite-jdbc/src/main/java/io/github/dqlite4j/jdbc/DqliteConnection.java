@@ -203,6 +203,17 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	@Override
+	public void lockForMigration() throws SQLException {
+		this.executor.transaction().rowLocks().setBeginsMigration(true);
+		try (Statement statement = createStatement()) {
+			statement.execute("SELECT 1 FOR UPDATE");
+		}
+		finally {
+			this.executor.transaction().rowLocks().setBeginsMigration(false);
+		}
+	}
+
+	@Override
 	public void watch(Consumer<SqlStatement> listener) {
 		this.runner.watch(listener);
 	}

@@ -344,8 +344,8 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	 */
 	boolean lock() throws DatabaseException {
 		super.rollback();
-		try (Statement statement = connection().createStatement()) {
-			statement.execute("SELECT 1 FOR UPDATE");
+		try {
+			connection().unwrap(HookableConnection.class).lockForMigration();
 			this.lastCommit = connection().setSavepoint();
 			return true;
 		}

@@ -15,10 +15,15 @@ import io.github.dqlite4j.protocol.Request;
  * something. A node of 80178aee ignores that
  * @param tables whether its tables may stand in for the whole database. That node ignores
  * this too
+ * @param detaches whether a transaction owns the tables that it writes, and works on them
+ * without the write lock. With guarded tables, it owns those too, and the definitions
  */
-public record LockMode(Kind kind, Duration patience, long outer, boolean followsProgress, Tables tables) {
+public record LockMode(Kind kind, Duration patience, long outer, boolean followsProgress, Tables tables,
+		boolean detaches) {
 
 	private static final int FOLLOWS_PROGRESS = 8;
+
+	private static final int DETACHES = 64;
 
 	/**
 	 * That of a session that has said nothing.
@@ -29,15 +34,15 @@ public record LockMode(Kind kind, Duration patience, long outer, boolean follows
 	 * Create a mode without locks of tables.
 	 */
 	public LockMode(Kind kind, Duration patience, long outer, boolean followsProgress) {
-		this(kind, patience, outer, followsProgress, Tables.NONE);
+		this(kind, patience, outer, followsProgress, Tables.NONE, false);
 	}
 
 	/**
 	 * Return the request that tells the node.
 	 */
 	public Request request() {
-		return Request.rowLocks(this.kind.bits | this.tables.bits | (this.followsProgress ? FOLLOWS_PROGRESS : 0),
-				this.patience.toMillis(), this.outer);
+		return Request.rowLocks(this.kind.bits | this.tables.bits | (this.followsProgress ? FOLLOWS_PROGRESS : 0)
+				| (this.detaches ? DETACHES : 0), this.patience.toMillis(), this.outer);
 	}
 
 	/**
@@ -45,7 +50,7 @@ public record LockMode(Kind kind, Duration patience, long outer, boolean follows
 	 * goes on then.
 	 */
 	public LockMode withoutWait() {
-		return new LockMode(this.kind, Duration.ZERO, this.outer, false, this.tables);
+		return new LockMode(this.kind, Duration.ZERO, this.outer, false, this.tables, this.detaches);
 	}
 
 	/**
@@ -88,9 +93,10 @@ public record LockMode(Kind kind, Duration patience, long outer, boolean follows
 		WHOLE(0),
 
 		/**
-		 * Its rows and keys.
+		 * Its rows and keys. The node may undo a long write in auto-commit mode, which
+		 * must then be repeated in a transaction that detaches.
 		 */
-		ROWS(1),
+		ROWS(129),
 
 		/**
 		 * The whole database, which it shares with the other transactions of its thread.

@@ -111,6 +111,16 @@ public enum FailureKind {
 	 */
 	public static final int ROW_IS_LOCKED_CODE = 27142;
 
+	/**
+	 * A write in auto-commit mode has kept others waiting, and was undone.
+	 */
+	public static final int LONG_WRITE_CODE = 27398;
+
+	/**
+	 * The node has rolled a transaction back that may be repeated, and says why.
+	 */
+	public static final int LOST_WRITER_CODE = 28169;
+
 	static final int CANCELLED_CODE = 26633;
 
 	private static final int IDLE_TRANSACTION = 25865;

@@ -67,8 +67,8 @@ final class HistoryGuard {
 	}
 
 	/**
-	 * Run a statement unless it harms a history. The check has the whole lock, or a table
-	 * could get its first commit while the statement waits for that.
+	 * Run a statement unless it harms a history. The check locks as a definition does, or
+	 * a table could get its first commit while the statement waits for that.
 	 */
 	Result run(HistoryHazard hazard, SqlStatement statement, Deadline deadline, Action<Result> action)
 			throws SQLException {

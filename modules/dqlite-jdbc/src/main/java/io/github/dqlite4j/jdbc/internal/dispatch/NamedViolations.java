@@ -86,7 +86,7 @@ record NamedViolations(Runner runner, Deadline deadline) {
 		StatementExecutor executor = this.runner.executor();
 		boolean alone = Atomically.isAlone(executor);
 		if (alone) {
-			executor.lock(false, this.deadline);
+			executor.lock(null, false, this.deadline);
 		}
 		try {
 			return executor.transaction().betweenStatements().tryOut(trial, this.deadline);

@@ -188,14 +188,14 @@ public final class Runner {
 			runEach(text, call, results);
 			return;
 		}
-		Atomically.run(this.executor, needsWholeLock(text, call), call.deadline(), () -> {
+		Atomically.run(this.executor, needsDefinitions(text, call), call.deadline(), () -> {
 			runEach(text, call.from(Call.Origin.BATCH), results);
 			return true;
 		});
 	}
 
-	private boolean needsWholeLock(List<SqlStatement> text, Call call) throws SQLException {
-		return WholeLock.isNeededBy(text, this.executor, call);
+	private boolean needsDefinitions(List<SqlStatement> text, Call call) throws SQLException {
+		return DefinitionLock.isNeededBy(text, this.executor, call);
 	}
 
 	/**
@@ -325,7 +325,7 @@ public final class Runner {
 			definitions.add(translated.statement());
 		}
 		this.errors.wrote();
-		return needsWholeLock(text, call) && this.schemas.areIndependent(text, call.deadline())
+		return needsDefinitions(text, call) && this.schemas.areIndependent(text, call.deadline())
 				&& this.executor.defineTogether(definitions, call.deadline());
 	}
 
@@ -366,8 +366,8 @@ public final class Runner {
 	Result dispatch(SqlStatement statement, Call call) throws SQLException {
 		RowLocks locks = this.executor.transaction().rowLocks();
 		boolean outerSpares = locks.sparesDefinitions();
-		locks.setSparesDefinitions(RowLocks.mayDefine(statement) && !needsWholeLock(List.of(statement), call));
-		locks.setLocksTables(locks.sparesDefinitions() && WholeLock.locksTables(statement));
+		locks.setSparesDefinitions(RowLocks.mayDefine(statement) && !needsDefinitions(List.of(statement), call));
+		locks.setLocksTables(locks.sparesDefinitions() && DefinitionLock.locksTables(statement));
 		try {
 			return call.isObserved() ? call.observe(statement, List.<@Nullable Object[]>of(call.arguments()),
 					() -> dispatchGuarded(statement, call)) : dispatchGuarded(statement, call);
@@ -457,7 +457,7 @@ public final class Runner {
 		boolean whole = statement.has(SqlStatement.Trait.LOCKS_ROWS) && !namesLocks;
 		if (statement.kind().writes() && translated.translation().generation().asksDatabase()
 				|| statement.has(SqlStatement.Trait.ADVISORY_LOCK) && whole) {
-			return Atomically.writing(this.executor, statement, whole, call.deadline(), sending);
+			return Atomically.writing(this.executor, statement, false, call.deadline(), sending);
 		}
 		if (namesLocks && !statement.kind().writes()) {
 			this.executor.requireWritable(statement);
@@ -575,7 +575,7 @@ public final class Runner {
 			throws SQLException {
 		this.sessions.threadUse().countStatement();
 		boolean ownTransaction = Atomically.isAlone(this.executor);
-		return Atomically.run(this.executor, needsWholeLock(List.of(statement), call), call.deadline(), () -> {
+		return Atomically.run(this.executor, needsDefinitions(List.of(statement), call), call.deadline(), () -> {
 			try {
 				long[] counts = call.observe(statement, executions,
 						() -> new PreparedBatch(this, this.sequences.values(), statement, call, ownTransaction)

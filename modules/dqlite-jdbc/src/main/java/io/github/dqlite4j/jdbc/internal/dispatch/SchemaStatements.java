@@ -146,7 +146,7 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	/**
-	 * Run steps that don't need the whole lock, all or none.
+	 * Run steps that change no definition, all or none.
 	 */
 	static void runOnRows(Runner runner, SchemaChange change, Deadline deadline) throws SQLException {
 		SchemaStatements steps = new SchemaStatements(runner, deadline);

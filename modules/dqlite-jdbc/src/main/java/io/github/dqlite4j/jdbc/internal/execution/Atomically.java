@@ -6,6 +6,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs an action in the current transaction, or in a new one in auto-commit mode.
@@ -44,15 +45,20 @@ public final class Atomically {
 
 	/**
 	 * Like {@link #run(StatementExecutor, Deadline, Action)}.
-	 * @param whole whether a new transaction begins with the whole lock. One that asks
-	 * for it later can deadlock
+	 * @param defines whether a new transaction begins with the lock of the definitions.
+	 * One that asks for it later can deadlock
 	 */
-	public static <T> T run(StatementExecutor executor, boolean whole, Deadline deadline, Action<T> action)
+	public static <T> T run(StatementExecutor executor, boolean defines, Deadline deadline, Action<T> action)
 			throws SQLException {
+		return run(executor, null, defines, deadline, action);
+	}
+
+	private static <T> T run(StatementExecutor executor, @Nullable SqlStatement first, boolean defines,
+			Deadline deadline, Action<T> action) throws SQLException {
 		if (!isAlone(executor)) {
 			return action.run();
 		}
-		executor.lock(whole, deadline);
+		executor.lock(first, defines, deadline);
 		boolean done = false;
 		try {
 			T result = action.run();
@@ -106,13 +112,13 @@ public final class Atomically {
 	/**
 	 * Become a writer for a statement first. Without row locks, what the action reads
 	 * can't change before it writes.
-	 * @param whole whether that must also hold with row locks
+	 * @param defines whether that must also hold with row locks, as for a definition
 	 */
-	public static <T> T writing(StatementExecutor executor, SqlStatement statement, boolean whole, Deadline deadline,
+	public static <T> T writing(StatementExecutor executor, SqlStatement statement, boolean defines, Deadline deadline,
 			Action<T> action) throws SQLException {
 		executor.requireWritable(statement);
-		return run(executor, whole, deadline, () -> {
-			executor.prepareContext(statement, whole, deadline);
+		return run(executor, statement, defines, deadline, () -> {
+			executor.prepareContext(statement, defines, deadline);
 			return action.run();
 		});
 	}

@@ -18,6 +18,7 @@ import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.internal.LongWriteLog;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.replay.Recording;
 import io.github.dqlite4j.jdbc.internal.replay.RepeatableAction;
@@ -295,9 +296,7 @@ public final class StatementExecutor {
 		}
 		String sql = text(statement);
 		if (statement.kind().writes() && !this.transaction.isActive()) {
-			Response.Result result = this.autoCommitWrites.run(statement, sql, parameters, deadline);
-			changed(statement);
-			return result;
+			return executeAlone(statement, sql, parameters, deadline);
 		}
 		boolean bringsBegin = statement.kind().countsRows() && this.beginning.isLeftToWrite();
 		if (!bringsBegin) {
@@ -316,6 +315,28 @@ public final class StatementExecutor {
 		this.counters.ran(statement, result);
 		changed(statement);
 		return result;
+	}
+
+	private Response.Result executeAlone(SqlStatement statement, String sql, Parameters parameters, Deadline deadline)
+			throws SQLException {
+		RowLocks rowLocks = this.transaction.rowLocks();
+		if (rowLocks.gainsByTransaction(statement)) {
+			return Atomically.run(this, true, deadline, () -> execute(statement, parameters, deadline));
+		}
+		try {
+			Response.Result result = this.autoCommitWrites.run(statement, sql, parameters, deadline);
+			changed(statement);
+			return result;
+		}
+		catch (SQLException ex) {
+			if (!(ex.getCause() instanceof EngineException cause) || cause.code() != FailureKind.LONG_WRITE_CODE) {
+				throw ex;
+			}
+			return Atomically.run(this, deadline, () -> {
+				rowLocks.expectLongWrite();
+				return execute(statement, parameters, deadline);
+			});
+		}
 	}
 
 	/**
@@ -450,25 +471,29 @@ public final class StatementExecutor {
 		this.transaction.open(this.readOnly || snapshot || level == Connection.TRANSACTION_REPEATABLE_READ);
 		this.recording.start(this.readOnly, snapshot || locks || level >= Connection.TRANSACTION_REPEATABLE_READ);
 		recordForReplay();
-		chooseLock(null, snapshot || locks);
+		chooseLock(null, false);
+		if (snapshot || locks) {
+			this.transaction.rowLocks().requireWhole();
+		}
 		if (locks) {
 			this.recording.lockedExplicitly();
 		}
 		if (!this.readOnly && !snapshot && (locks || level == Connection.TRANSACTION_SERIALIZABLE)) {
-			lock(false, deadline);
+			lock(null, false, deadline);
 		}
 	}
 
 	/**
 	 * Begin a transaction that writes.
-	 * @param whole whether nobody else may write until its end, also with row locks
+	 * @param first its first statement, if that is known
+	 * @param defines whether it may change definitions
 	 * @param deadline when to give up
 	 * @throws SQLException if the lock was not available in time; there is no transaction
 	 * then
 	 */
-	public void lock(boolean whole, Deadline deadline) throws SQLException {
+	public void lock(@Nullable SqlStatement first, boolean defines, Deadline deadline) throws SQLException {
 		boolean locked = false;
-		chooseLock(null, whole);
+		chooseLock(first, defines);
 		this.transaction.open(false);
 		recordForReplay();
 		try {
@@ -497,10 +522,10 @@ public final class StatementExecutor {
 
 	/**
 	 * Like {@link #prepareContext(SqlStatement, Deadline)}.
-	 * @param whole whether to take the whole lock. Outside a transaction, the statement
-	 * must be in one that began so
+	 * @param defines whether to lock as for a definition. Outside a transaction, the
+	 * statement must be in one that began so
 	 */
-	void prepareContext(SqlStatement statement, boolean whole, Deadline deadline) throws SQLException {
+	void prepareContext(SqlStatement statement, boolean defines, Deadline deadline) throws SQLException {
 		this.transaction.requireUsable();
 		StatementGuard.check(statement);
 		requireWritable(statement);
@@ -512,7 +537,7 @@ public final class StatementExecutor {
 			requireEngineOfAll(statement, deadline);
 		}
 		boolean alone = this.autoCommit && !this.transaction.isActive();
-		chooseLock(statement, whole);
+		chooseLock(statement, defines);
 		if ((alone ? statement.kind().writes() : statement.needsWriteLock()) && !this.transaction.hasPermit()) {
 			this.transaction.nesting().makeRoom(deadline);
 		}
@@ -556,13 +581,13 @@ public final class StatementExecutor {
 				(session) -> session.allHaveForms(this.sessions.timeouts().ofExchange(deadline)));
 	}
 
-	private void chooseLock(@Nullable SqlStatement statement, boolean whole) {
+	private void chooseLock(@Nullable SqlStatement statement, boolean defines) {
 		RowLocks rowLocks = this.transaction.rowLocks();
 		if (!this.transaction.isActive()) {
 			rowLocks.reset();
 		}
-		if (whole) {
-			rowLocks.requireWhole();
+		if (defines) {
+			rowLocks.requireDefinitions();
 		}
 		if (!this.readOnly && this.isolation.effective() > Connection.TRANSACTION_READ_COMMITTED) {
 			rowLocks.requireTables();

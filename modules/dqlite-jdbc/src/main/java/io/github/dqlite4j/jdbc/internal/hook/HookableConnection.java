@@ -46,6 +46,13 @@ public interface HookableConnection extends Connection {
 	void migrating(boolean migrating);
 
 	/**
+	 * Keep other migrations out until the transaction ends, and other writers out of the
+	 * tables that it uses.
+	 * @throws SQLException if that was not possible in time
+	 */
+	void lockForMigration() throws SQLException;
+
+	/**
 	 * Tell a listener what is sent for each statement from now on: its translation, or
 	 * its steps and their queries. An empty table then gets the steps of one with rows.
 	 * The listener must not use the connection.

@@ -120,8 +120,8 @@ public final class SequenceStatements {
 	 * @throws SQLException if it fails; nothing has changed then
 	 */
 	public void createTable(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
-		boolean whole = !this.executor.transaction().rowLocks().sparesDefinitions();
-		Atomically.writing(this.executor, statement, whole, deadline, () -> {
+		boolean defines = !this.executor.transaction().rowLocks().sparesDefinitions();
+		Atomically.writing(this.executor, statement, defines, deadline, () -> {
 			new IdentityCounters(this.executor, deadline).createTable(statement, parameters);
 			return true;
 		});

@@ -325,6 +325,9 @@ public final class Retry {
 		if (!inside) {
 			return SqlExceptions.connectionLost("The connection to the leader was lost; nothing was written", failure);
 		}
+		if (failure instanceof EngineException ex && ex.code() == FailureKind.LOST_WRITER_CODE) {
+			return SqlExceptions.restart("the node has ended it", failure);
+		}
 		return (failure instanceof EngineException) ? SqlExceptions.restart("the node lost leadership", failure)
 				: SqlExceptions.connectionLost("The connection of the transaction broke; nothing was written", failure);
 	}

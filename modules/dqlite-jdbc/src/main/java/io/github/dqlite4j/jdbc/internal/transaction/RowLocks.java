@@ -28,11 +28,18 @@ import org.jspecify.annotations.Nullable;
  * could give other values. All further transactions of its thread are its family, which
  * the node keeps from waiting for each other.
  * <p>
- * The higher isolation levels and LOCK TABLE only need their tables. The driver treats
- * that as the whole lock, because nobody else can change what they have read. The node
- * may park them all the same, until something {@linkplain #requireWhole needs all}.
+ * The higher isolation levels, LOCK TABLE and definitions only need their tables. The
+ * driver treats that as the whole lock, because nobody else can change what they have
+ * read. The node may park them all the same, until something {@linkplain #requireWhole
+ * needs all}.
  */
 public final class RowLocks {
+
+	/**
+	 * For ever. A migration that gives up keeps its application from starting, and the
+	 * node ends an idle transaction that is in its way.
+	 */
+	private static final Duration PATIENCE_OF_MIGRATION = Duration.ofDays(365);
 
 	private final SessionHolder sessions;
 
@@ -42,9 +49,15 @@ public final class RowLocks {
 
 	private boolean migrating;
 
+	private boolean beginsMigration;
+
 	private boolean needsWhole;
 
 	private boolean needsTables;
+
+	private boolean defines;
+
+	private boolean isLongWrite;
 
 	private boolean locksTables;
 
@@ -86,7 +99,8 @@ public final class RowLocks {
 	}
 
 	/**
-	 * Set whether the connection runs migrations, which keep the whole lock.
+	 * Set whether the connection runs migrations, all of whose statements count as
+	 * definitions.
 	 */
 	public void setMigrating(boolean migrating) {
 		this.migrating = migrating;
@@ -98,6 +112,8 @@ public final class RowLocks {
 	public void reset() {
 		this.needsWhole = false;
 		this.needsTables = false;
+		this.defines = false;
+		this.isLongWrite = false;
 		this.parkable = false;
 		this.hasFailed = false;
 		this.outer = null;
@@ -119,6 +135,31 @@ public final class RowLocks {
 	}
 
 	/**
+	 * The same, and keep others from changing any definition.
+	 */
+	public void requireDefinitions() {
+		this.needsTables = true;
+		this.defines = true;
+	}
+
+	/**
+	 * Let the transaction own the tables that it writes, so that it stops no other
+	 * writer.
+	 */
+	public void expectLongWrite() {
+		this.isLongWrite = true;
+	}
+
+	/**
+	 * Return whether a statement in auto-commit mode would keep only its tables if it had
+	 * a transaction.
+	 */
+	public boolean gainsByTransaction(SqlStatement statement) {
+		return this.defines && !this.needsWhole && areOffered() && statement.pragma() == null
+				&& statement.fitsInTransaction();
+	}
+
+	/**
 	 * Give up the difference between its tables and the whole database, for work that
 	 * must be alone there.
 	 * @return whether the node must still be told
@@ -137,7 +178,7 @@ public final class RowLocks {
 	}
 
 	private boolean hasOnlyTables() {
-		return this.needsTables && !this.needsWhole && areOffered();
+		return this.needsTables && !this.needsWhole && areOffered() && (!this.defines || this.transaction.isActive());
 	}
 
 	private boolean needsMoreThanRows() {
@@ -152,13 +193,24 @@ public final class RowLocks {
 	}
 
 	/**
-	 * Note the next statement.
+	 * Set whether the running statement locks only to keep out other migrations.
+	 */
+	public void setBeginsMigration(boolean begins) {
+		this.beginsMigration = begins;
+	}
+
+	/**
+	 * Note the next statement. A migration whose waits are limited must have all that it
+	 * needs from its start, where its tool repeats them.
 	 */
 	public void note(SqlStatement statement) {
+		if (this.migrating || this.beginsMigration || !this.sparesDefinitions && mayDefine(statement)) {
+			requireDefinitions();
+		}
 		this.needsTables |= this.locksTables;
-		this.needsWhole |= this.migrating || this.transaction.actions().needWholeLock()
-				|| !this.sparesDefinitions && mayDefine(statement)
-				|| !this.locksTables && statement.has(SqlStatement.Trait.LOCKS_ROWS)
+		this.needsWhole |= this.beginsMigration && !this.sessions.timeouts().followProgress()
+				|| !this.defines && this.transaction.actions().needWholeLock()
+				|| !this.locksTables && !this.beginsMigration && statement.has(SqlStatement.Trait.LOCKS_ROWS)
 						&& !statement.has(SqlStatement.Trait.NAMES_LOCKS);
 	}
 
@@ -185,10 +237,11 @@ public final class RowLocks {
 	}
 
 	/**
-	 * Return whether the next statement has the whole lock, whatever it is.
+	 * Return whether the next statement has the definitions, whatever it is.
 	 */
-	public boolean isWholeAnyway() {
-		return !areOffered(this.sessions.cluster()) || this.migrating || this.needsWhole && this.transaction.isActive();
+	public boolean definesAnyway() {
+		return !areOffered(this.sessions.cluster()) || this.migrating
+				|| (this.needsWhole || this.defines) && this.transaction.isActive();
 	}
 
 	void failed() {
@@ -349,12 +402,14 @@ public final class RowLocks {
 		boolean followsProgress = this.followsProgress && this.sessions.timeouts().hasDefaultLockWait();
 		LockMode.Tables tables = !hasOnlyTables() ? LockMode.Tables.NONE
 				: this.locksTables ? LockMode.Tables.OWNED : LockMode.Tables.GUARDED;
-		Duration patience = mayHaveCompany() ? this.sessions.timeouts().busy() : Duration.ZERO;
+		boolean detaches = this.isLongWrite || this.defines && hasOnlyTables();
+		Duration patience = !mayHaveCompany() ? Duration.ZERO
+				: (this.migrating && followsProgress) ? PATIENCE_OF_MIGRATION : this.sessions.timeouts().busy();
 		if (!this.parkable) {
-			return new LockMode(LockMode.Kind.WHOLE, patience, 0, followsProgress && areOffered(), tables);
+			return new LockMode(LockMode.Kind.WHOLE, patience, 0, followsProgress && areOffered(), tables, detaches);
 		}
 		return new LockMode(needsMoreThanRows() ? LockMode.Kind.EXCLUSIVE : LockMode.Kind.ROWS, patience,
-				this.outerSession, followsProgress, tables);
+				this.outerSession, followsProgress, tables, detaches);
 	}
 
 }

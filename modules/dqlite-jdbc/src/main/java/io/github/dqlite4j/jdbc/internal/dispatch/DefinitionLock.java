@@ -24,15 +24,15 @@ import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
- * Tells from what statements write whether they must ask for the whole lock. Only a
- * change of a definition of the main database does, because its steps rely on the rows
- * and definitions that they have read. A temporary table belongs to its connection, and
- * {@link IdleDefinitions} change nothing.
+ * Tells from what statements write whether they must ask for the lock of the definitions.
+ * Only a change of a definition of the main database does, because its steps rely on the
+ * rows and definitions that they have read. A temporary table belongs to its connection,
+ * and {@link IdleDefinitions} change nothing.
  * <p>
  * The statements of a text or a DO block are judged together, before the first one runs.
  * Two transactions that ask after a write would deadlock.
  */
-final class WholeLock {
+final class DefinitionLock {
 
 	private static final Set<String> SETTINGS = Set.of("SET", "RESET", "USE");
 
@@ -47,7 +47,7 @@ final class WholeLock {
 	 */
 	private final Set<String> created = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
-	private WholeLock(StatementExecutor executor, Call call) {
+	private DefinitionLock(StatementExecutor executor, Call call) {
 		this.executor = executor;
 		this.call = call;
 	}
@@ -57,8 +57,8 @@ final class WholeLock {
 	 * This may read the schema, but begins no transaction.
 	 */
 	static boolean isNeededBy(List<SqlStatement> text, StatementExecutor executor, Call call) throws SQLException {
-		return text.stream().anyMatch(RowLocks::mayDefine) && (executor.transaction().rowLocks().isWholeAnyway()
-				|| !executor.transaction().isUsable() || new WholeLock(executor, call).isNeededBy(text));
+		return text.stream().anyMatch(RowLocks::mayDefine) && (executor.transaction().rowLocks().definesAnyway()
+				|| !executor.transaction().isUsable() || new DefinitionLock(executor, call).isNeededBy(text));
 	}
 
 	static boolean locksTables(SqlStatement statement) {
