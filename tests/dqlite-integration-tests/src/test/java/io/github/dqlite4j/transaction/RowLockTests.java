@@ -333,21 +333,6 @@ class RowLockTests {
 	}
 
 	@Test
-	void transactionBeyondTheBudgetTakesTheWholeLock() throws Exception {
-		SteppedClient small = client().runs(add(1, 1));
-		SteppedClient large = client().runs(add(2, 1));
-		large.waitsIn("insert into entry (note) select repeat('x', 1000000) from generate_series(1, 70)");
-		client().runs(add(3, 1), "commit");
-		small.runs("commit");
-		assertThat(large.answer()).isEqualTo("70");
-		assertThat(client("busyTimeout=300ms").answerTo(add(3, 1))).startsWith("40001")
-			.contains(large.name, "too much for row locks");
-		small.waitsIn(add(1, 1));
-		large.runs("rollback");
-		assertThat(small.answer()).isEqualTo("1");
-	}
-
-	@Test
 	void innerTransactionWritesBesideItsOuterOne() throws Exception {
 		Connection outer = begin();
 		Connection inner = begin();

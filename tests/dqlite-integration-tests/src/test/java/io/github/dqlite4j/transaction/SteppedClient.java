@@ -61,17 +61,20 @@ final class SteppedClient implements AutoCloseable {
 		return this;
 	}
 
-	String answerTo(String sql) throws Exception {
+	SteppedClient starts(String sql) {
 		this.answer = CompletableFuture.supplyAsync(() -> run(sql), this.thread);
-		return answer();
+		return this;
+	}
+
+	String answerTo(String sql) throws Exception {
+		return starts(sql).answer();
 	}
 
 	/**
 	 * Send a statement, and return when it waits for another transaction.
 	 */
 	SteppedClient waitsIn(String sql) throws Exception {
-		this.answer = CompletableFuture.supplyAsync(() -> run(sql), this.thread);
-		return stillWaits();
+		return starts(sql).stillWaits();
 	}
 
 	/**

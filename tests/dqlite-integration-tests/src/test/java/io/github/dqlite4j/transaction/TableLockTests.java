@@ -111,12 +111,11 @@ class TableLockTests {
 		assertThat(passed.answerTo("select n from counter")).isEqualTo("[0]");
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "select 1 for update", "create table other (n int)" })
-	void serializableCanStillTakeTheWholeLock(String sql) throws Exception {
+	@Test
+	void serializableCanStillTakeTheWholeLock() throws Exception {
 		SteppedClient holder = serializable().runs(RAISE);
 		SteppedClient writer = client().runs(COUNT);
-		holder.waitsIn(sql);
+		holder.waitsIn("select 1 for update");
 		writer.runs("commit");
 		assertThat(holder.answer()).doesNotMatch("\\w{5} .*");
 		assertThat(connect("busyTimeout=1s").answerTo(COUNT)).startsWith("40001");

@@ -329,7 +329,7 @@ public final class StatementExecutor {
 			return result;
 		}
 		catch (SQLException ex) {
-			if (!(ex.getCause() instanceof EngineException cause) || cause.code() != FailureKind.LONG_WRITE_CODE) {
+			if (ex.getErrorCode() != FailureKind.LONG_WRITE_CODE) {
 				throw ex;
 			}
 			return Atomically.run(this, deadline, () -> {
