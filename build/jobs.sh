@@ -83,7 +83,7 @@ stop_jobs() {
 		kill -KILL -- "-$group" 2>/dev/null || :
 		# otherwise it has ended by itself just before
 		wait "$group" 2>/dev/null && continue
-		if ! grep -aqE '\[FAILED\] |<<< (FAILURE|ERROR)' "$jobs/$name.log"; then
+		if ! grep -aqE '\[FAILED\] |<<< (FAILURE|ERROR)' "$jobs/$name.log" && ! compgen -G "$jobs/$name/sanitized/report.*"; then
 			rm -f "$jobs/$name.unfinished"
 			stopped+=("$name")
 		fi

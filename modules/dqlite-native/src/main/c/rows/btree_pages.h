@@ -15,6 +15,7 @@
  */
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 struct sqlite3;
@@ -72,13 +73,22 @@ bool btree_pages_are_committed_by(struct sqlite3_stmt *stmt);
  */
 int btree_pages_seal(struct sqlite3_stmt *commit, bool has_schema);
 
-/* The versions of the schema before and after the commit of sealed pages */
+/* What commits have done to the schema. All zeros is nothing. */
 struct schema_step {
-	uint32_t from;
+	uint32_t from; /* its version */
 	uint32_t to;
+	char *names; /* of the tables and views that are new or different, each with its terminator. They are from malloc. */
+	size_t size;
 };
 
+/* Returns false if memory is short. */
+bool schema_step_add_names(struct schema_step *step, const char *names, size_t size);
+
+/* Takes that of sealed pages. */
 struct schema_step btree_pages_schema_step(struct sqlite3 *db);
+
+/* Whether a statement that was written before a step may mean something else now. The connection has a snapshot, and runs nothing. */
+bool btree_pages_step_concerns(const struct schema_step *step, struct sqlite3_stmt *stmt);
 
 /* Rolls the transaction back, as if its statement had failed with this code. */
 void btree_pages_fail(struct sqlite3 *db, int code);

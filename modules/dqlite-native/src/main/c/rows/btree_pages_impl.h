@@ -154,12 +154,11 @@ void btree_pages_close(sqlite3 *db)
 {
 	struct own_pages *pages = db->pRowWatcher != NULL ? db->pRowWatcher->pages : NULL;
 	if (pages != NULL) {
-		if (pages->schema_hash != 0 && (u32)db->aDb[0].pSchema->schema_cookie != get4byte(&pages->first_page[META_AT])) {
-			sqlite3ResetOneSchema(db, 0);
-		}
+		rowsForgetOtherSchema(db, get4byte(&pages->first_page[META_AT]));
 		storeClose(&pages->store);
 		countersFree(&pages->base);
 		countersFree(&pages->own);
+		free(pages->schema.names);
 		free(pages);
 		db->pRowWatcher->pages = NULL;
 	}
@@ -298,9 +297,7 @@ void btree_pages_end_statement(sqlite3 *db)
 {
 	if (pagesAreOwn(db)) {
 		pagesFollowSchema(db);
-		if ((u32)db->aDb[0].pSchema->schema_cookie != btree_rows_schema(db)) {
-			sqlite3ResetOneSchema(db, 0);
-		}
+		rowsForgetOtherSchema(db, btree_rows_schema(db));
 	} else {
 		btree_rows_drop_pages(db);
 	}
@@ -358,5 +355,6 @@ bool btree_pages_could_serve(sqlite3_stmt *stmt)
 }
 
 #include "btree_graft_impl.h"
+#include "btree_seal_impl.h"
 
 #endif

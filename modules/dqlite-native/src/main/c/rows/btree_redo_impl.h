@@ -28,6 +28,13 @@ uint32_t btree_rows_schema(sqlite3 *db)
 	return cookie;
 }
 
+static void rowsForgetOtherSchema(sqlite3 *db, u32 version)
+{
+	if ((u32)db->aDb[0].pSchema->schema_cookie != version) {
+		sqlite3ResetOneSchema(db, 0);
+	}
+}
+
 void btree_rows_drop_pages(sqlite3 *db)
 {
 	sqlite3BtreeRollback(db->aDb[0].pBt, SQLITE_OK, 0);

@@ -92,13 +92,22 @@ static bool rowsOpensUnknownTables(const VdbeOp *op)
 	return op->opcode == OP_VOpen && op->p4.pVtab->pMod->pModule->xCreate != NULL;
 }
 
+static bool rowsOpensPragma(const VdbeOp *op)
+{
+	return op->opcode == OP_VOpen && op->p4.pVtab->pMod->pModule == &pragmaVtabModule;
+}
+
+static bool rowsOpensCatalog(const VdbeOp *op)
+{
+	return rowsOpensPragma(op) || (rowsOpensMain(op) && op->p2 == SCHEMA_ROOT);
+}
+
 /* That of a pragma may read all, and so may one that can be created. */
 static bool rowsMayRead(const Vdbe *program, const Table *table)
 {
 	for (int i = 0; i < program->nOp; i++) {
 		const VdbeOp *op = &program->aOp[i];
-		const bool is_pragma = op->opcode == OP_VOpen && op->p4.pVtab->pMod->pModule == &pragmaVtabModule;
-		if (is_pragma || rowsOpensUnknownTables(op) || rowsTableOpenedBy(program->db, op) == table) {
+		if (rowsOpensPragma(op) || rowsOpensUnknownTables(op) || rowsTableOpenedBy(program->db, op) == table) {
 			return true;
 		}
 	}

@@ -1,6 +1,7 @@
 #include "detached.h"
 
 #include <sqlite3.h>
+#include <stdlib.h>
 
 #include "rules.h"
 
@@ -110,9 +111,30 @@ int detached_prepare(struct row_writer *writer, sqlite3_stmt *stmt)
 
 void detached_has_committed(struct row_writer *writer)
 {
-	for (struct row_writer *other = writer->locks->parked; other != NULL; other = other->next) {
-		other->schema = other->schema != 0 && other->schema == writer->step.from ? writer->step.to : other->schema;
+	const struct schema_step *step = &writer->step;
+	pthread_mutex_lock(&writer->locks->mutex);
+	for (struct row_writer *other = step->from != step->to ? writer->locks->parked : NULL; other != NULL; other = other->next) {
+		const bool is_first = other->seen.from == 0;
+		const bool is_known = (is_first || other->seen.to == step->from) && schema_step_add_names(&other->seen, step->names, step->size);
+		other->seen.from = is_first ? step->from : other->seen.from;
+		other->seen.to = is_known ? step->to : 0;
+		other->schema = other->schema != 0 && other->schema == step->from ? step->to : other->schema;
 	}
+	pthread_mutex_unlock(&writer->locks->mutex);
+}
+
+/* Compiling takes too long for the mutex. */
+bool detached_spares(struct row_writer *writer, sqlite3_stmt *stmt, uint32_t version, uint32_t mask)
+{
+	struct schema_step step = { 0 };
+	pthread_mutex_lock(&writer->locks->mutex);
+	const struct schema_step *seen = &writer->seen;
+	const bool is_known = seen->to != 0 && seen->to == btree_rows_schema(writer->db) && ((version - seen->from) & mask) < seen->to - seen->from &&
+			      schema_step_add_names(&step, seen->names, seen->size);
+	pthread_mutex_unlock(&writer->locks->mutex);
+	const bool spares = is_known && !btree_pages_step_concerns(&step, stmt);
+	free(step.names);
+	return spares;
 }
 
 int detached_uses_table(struct row_writer *writer, uint32_t table, bool writes)

@@ -43,6 +43,12 @@ int detached_prepare(struct row_writer *writer, struct sqlite3_stmt *stmt);
 /* Tells the parked transactions that a commit has changed no definition of their tables. */
 void detached_has_committed(struct row_writer *writer);
 
+/*
+ * Whether such commits have changed nothing that a statement of an open transaction uses, since the version of the schema for which it was
+ * written. Only the bits of the mask are known of that.
+ */
+bool detached_spares(struct row_writer *writer, struct sqlite3_stmt *stmt, uint32_t version, uint32_t mask);
+
 /* For the watcher of row_locks.c */
 int detached_uses_table(struct row_writer *writer, uint32_t table, bool writes);
 int detached_uses_all(struct row_writer *writer);

@@ -420,7 +420,9 @@ void row_writer_end(struct row_writer *writer)
 	writer->guarded.count = sqlite3_get_autocommit(writer->db) ? 0 : writer->guarded.count;
 	writer->is_too_large = writer->lacks_keys = writer->watcher.has_removed_appended = false;
 	writer->is_detached = writer->owns_all = writer->is_redone = writer->has_new_tables = false;
-	writer->step = (struct schema_step){ 0 };
+	free(writer->step.names);
+	free(writer->seen.names);
+	writer->step = writer->seen = (struct schema_step){ 0 };
 	writer->level = writer->watcher.level = WATCH_NOTHING;
 }
 
@@ -584,7 +586,7 @@ int row_writer_redo(struct row_writer *writer)
 {
 	const enum watch_level level = writer->watcher.level;
 	writer->watcher.level = WATCH_NOTHING;
-	const bool fits = writer->schema == 0 || btree_rows_schema(writer->db) == writer->schema;
+	const bool fits = writer->is_detached || writer->schema == 0 || btree_rows_schema(writer->db) == writer->schema;
 	const int rv = btree_rows_end_redo(writer->db, fits ? row_log_redo(&writer->log, writer->db) : SQLITE_SCHEMA);
 	writer->watcher.level = level;
 	return rv;

@@ -95,6 +95,7 @@ struct row_writer {
 	struct table_set wanted;
 	struct page_limits limits;
 	struct schema_step step; /* of its commit */
+	struct schema_step seen; /* of the commits of others while it was parked, under the mutex. Its `to` is 0 if that is not known */
 
 	/* Of its statement */
 	struct row_wait wait;

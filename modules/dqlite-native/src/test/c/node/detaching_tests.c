@@ -1,7 +1,7 @@
 /* The rules of hooks/commits/detaching.c: a large transaction or a definition stops only the writers of its tables. */
 
 #include <sqlite3.h>
-#include <string.h>
+#include <stdlib.h>
 
 #include "sessions.h"
 
@@ -133,6 +133,23 @@ NODE_TEST(definition_commits_beside_an_open_writer_of_another_table)
 	run(b, "COMMIT");
 	expect_rows(a, "SELECT count(*), (SELECT * FROM pragma_integrity_check) FROM w", "2,ok");
 	expect_table("1 2b 3c 4");
+}
+
+NODE_TEST(open_transaction_keeps_its_mark_for_what_a_definition_has_left_alone)
+{
+	create_u();
+	struct session *b = transaction(APPEND(b, "2"));
+	query(b, "SELECT * FROM pragma_schema_version");
+	b->schema_version = (uint8_t)atoi(b->text);
+	run(owner(DEFINING, "ALTER TABLE u ADD later"), "COMMIT");
+	run(owner(DEFINING, "CREATE VIEW shown AS SELECT v FROM t"), "COMMIT");
+	run(b, APPEND(b, "3"));
+	run_failing(b, "DELETE FROM u", SQLITE_SCHEMA);
+	run_failing(b, "SELECT * FROM Shown", SQLITE_SCHEMA);
+	run_failing(b, "SELECT count(*) FROM sqlite_schema", SQLITE_SCHEMA);
+	run(b, "COMMIT");
+	run_failing(b, APPEND(b, "4"), SQLITE_SCHEMA);
+	expect_table("1 2b 3b 4");
 }
 
 NODE_TEST(definition_waits_for_the_writers_of_its_table_and_for_another_definition)

@@ -1,8 +1,10 @@
 #include "schema_mark.h"
 
+#include "rows/detached.h"
 #include "src/conn.h"
 #include "src/gateway.h"
 #include "src/utils.h"
+#include "statement_text.h"
 
 enum { MARKED = 0x8000, VERSION_BITS = 0x7fff };
 
@@ -13,6 +15,14 @@ void schema_mark_request_begins(struct gateway *g)
 				       DQLITE_REQUEST_QUERY_SQL);
 	g->client.mark.unchecked = runs_statement && (header->extra & MARKED) != 0 ? header->extra : 0;
 	g->client.mark.differs = false;
+}
+
+/* Compiling a pragma again could repeat its effect. */
+static bool is_spared(struct gateway *g)
+{
+	struct parking *parking = &g->leader->parking;
+	return parking->is_open && !text_begins_with(g->client.statement, "PRAGMA") &&
+	       detached_spares(&parking->rows, g->leader->exec->stmt, g->client.mark.unchecked, VERSION_BITS);
 }
 
 /* The pragma reads one number of the first page. Neither compiling nor running it reads the schema. */
@@ -35,10 +45,11 @@ int schema_mark_check(struct gateway *g, bool keeps_snapshot)
 		return rv == SQLITE_DONE ? SQLITE_ERROR : rv;
 	}
 	mark->differs = (MARKED | (sqlite3_column_int(mark->question, 0) & VERSION_BITS)) != mark->unchecked;
-	mark->unchecked = 0;
 	if (mark->differs || !keeps_snapshot) {
 		schema_mark_statement_ended(mark);
 	}
+	mark->differs = mark->differs && !is_spared(g);
+	mark->unchecked = 0;
 	return mark->differs ? SQLITE_SCHEMA : SQLITE_OK;
 }
 

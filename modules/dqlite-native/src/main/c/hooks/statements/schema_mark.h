@@ -5,6 +5,9 @@
  * The header of a request may say for which schema its statement was written: 0x8000, and the low 15 bits of PRAGMA
  * schema_version. Under another schema, the statement does not run. Of several statements in a text, the first is checked.
  *
+ * A definition may commit between the statements of an open transaction, and so in the middle of a batch. Those that use nothing which it
+ * has changed still run.
+ *
  * The connection itself is asked, so snapshots, its own changes and pending commits count as they do for the statement. A
  * query then runs in the same read transaction, which makes the question nearly free.
  */

@@ -76,7 +76,7 @@ final class ProgressWatch {
 		try {
 			return askNode(connection).connections()
 				.stream()
-				.filter((open) -> open.holdsWriteLock() && !open.state().startsWith("waiting")
+				.filter((open) -> open.holdsWriteLock() && open.mayBlockOthers() && !open.state().startsWith("waiting")
 						&& open.comesFrom(connection.localAddress()))
 				.map(OpenConnection::lockAge)
 				.findFirst()

@@ -3,6 +3,7 @@ package io.github.dqlite4j.transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 import io.github.dqlite4j.testing.Awaiting;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -95,6 +97,33 @@ class OwnedTableTests {
 		writer.runs(ENTER, "commit");
 		assertThat(defining.answer()).startsWith("23505");
 		idle.runs("insert into other values (1)", "commit");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			create index on entry (note)    | 6
+			alter table counter add old int | 40001
+			""")
+	void batchGoesOnUnlessADefinitionChangesWhatItReads(String definition, String answer) throws Exception {
+		Sql.execute(node.url(), "create table stock (id int primary key, n int)",
+				"insert into stock select i, 0 from generate_series(1, 6) i");
+		SteppedClient holder = client().runs("update stock set n = 1 where id = 4");
+		SteppedClient batching = client();
+		batching.waitsIn(() -> {
+			try (var update = batching.connection
+				.prepareStatement("update stock set n = n + 1 + (select n from counter) where id = ?")) {
+				for (int id = 1; id <= 6; id++) {
+					update.setInt(1, id);
+					update.addBatch();
+				}
+				return Arrays.stream(update.executeBatch()).sum();
+			}
+		});
+		client().runs(definition, "commit");
+		holder.runs("commit");
+		assertThat(batching.answer()).startsWith(answer);
+		batching.runs(answer.equals("6") ? "commit" : "rollback");
+		assertThat(holder.answerTo("select sum(n) from stock")).isEqualTo(answer.equals("6") ? "[7]" : "[1]");
 	}
 
 	@Test

@@ -97,7 +97,7 @@ final class PreparedBatch {
 		this.statement = translated.statement();
 		SqlLog.ignoredClauses(this.statement, this.executor);
 		this.runner.slow().sending(this.statement, values.get(0));
-		// the write permit keeps the schema unchanged until the end
+		// a table that the transaction has written keeps its definition until the end
 		this.executor.prepareContext(this.statement, deadline);
 		this.statement = this.keys.adaptBatch(translated, this.runner, deadline);
 		if (runRewritten(translated, executions, values, deadline)) {

@@ -241,6 +241,7 @@ final class Translations implements RewriteSwitch {
 			throws SQLException {
 		for (int attempts = 1;; attempts++) {
 			Translated translated = null;
+			long writes = this.executor.writes();
 			try {
 				translated = translation.run();
 				// a result may ask the catalog for its types
@@ -250,6 +251,9 @@ final class Translations implements RewriteSwitch {
 				return execution.run(translated);
 			}
 			catch (SQLException ex) {
+				if (ex.getErrorCode() == FailureKind.SCHEMA_CHANGED_CODE && this.executor.writes() != writes) {
+					failIfChangedByAnother(ex);
+				}
 				if (!recover(ex, translated, attempts)) {
 					SQLException ofTrigger = LockingTriggers.explain(ex, statement, this.executor);
 					throw (ofTrigger != null) ? ofTrigger : EngineErrors.explain(ex, statement);
@@ -454,6 +458,17 @@ final class Translations implements RewriteSwitch {
 		SqlLog.translated(original.sql(), sent.sql());
 
 		return new Translated(translation, original, StoredIdentity.startsLater(sent), schemaVersion);
+	}
+
+	/**
+	 * A migration may commit after the first steps of a statement, which must not run twice.
+	 */
+	private void failIfChangedByAnother(SQLException failure) throws SQLException {
+		if (this.executor.transaction().isBegun() && !this.executor.transaction().rowLocks().definesAnyway()) {
+			this.tables.outdated();
+			throw this.executor.transaction()
+				.broken(SqlExceptions.restart("a table that its statement reads was changed in the middle of that", failure));
+		}
 	}
 
 	/**

@@ -80,6 +80,8 @@ public final class StatementExecutor {
 
 	private boolean readOnly;
 
+	private long writes;
+
 	public StatementExecutor(SessionHolder sessions, Lock connectionLock, UnaryOperator<SQLException> explainCommit) {
 		this.explainCommit = explainCommit;
 		this.sessions = sessions;
@@ -103,6 +105,13 @@ public final class StatementExecutor {
 	 */
 	public void checkBeforeCommit(CommitCheck check) {
 		this.commitCheck = check;
+	}
+
+	/**
+	 * Return how often a statement or a batch has written rows.
+	 */
+	public long writes() {
+		return this.writes;
 	}
 
 	public boolean isAutoCommit() {
@@ -269,6 +278,7 @@ public final class StatementExecutor {
 			return this.autoCommitWrites.query(statement, sql, parameters, deadline);
 		}
 		this.counters.ran(statement);
+		this.writes++;
 		return rows;
 	}
 
@@ -371,6 +381,7 @@ public final class StatementExecutor {
 	}
 
 	private void changed(SqlStatement statement) {
+		this.writes += statement.kind().countsRows() ? 1 : 0;
 		followSavepoint(statement);
 		this.sessions.state().ran(statement, this.transaction.isBegun());
 		if (statement.pragma() != null && this.transaction.isBegun()) {
