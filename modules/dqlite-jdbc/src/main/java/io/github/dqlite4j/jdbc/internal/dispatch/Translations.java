@@ -461,13 +461,15 @@ final class Translations implements RewriteSwitch {
 	}
 
 	/**
-	 * A migration may commit after the first steps of a statement, which must not run twice.
+	 * A migration may commit after the first steps of a statement, which must not run
+	 * twice.
 	 */
 	private void failIfChangedByAnother(SQLException failure) throws SQLException {
 		if (this.executor.transaction().isBegun() && !this.executor.transaction().rowLocks().definesAnyway()) {
 			this.tables.outdated();
 			throw this.executor.transaction()
-				.broken(SqlExceptions.restart("a table that its statement reads was changed in the middle of that", failure));
+				.broken(SqlExceptions.restart("a table that its statement reads was changed in the middle of that",
+						failure));
 		}
 	}
 
