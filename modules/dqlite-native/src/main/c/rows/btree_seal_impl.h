@@ -72,6 +72,18 @@ bool btree_pages_are_committed_by(sqlite3_stmt *stmt)
 	return savepoint != NULL && savepoint->pNext == NULL && db->isTransactionSavepoint;
 }
 
+/* The same values may have other bytes, as the root that a graft has written. */
+static u64 sealHashRow(const Mem *record)
+{
+	struct record_reader reader = rowsReadRecord(record->z, (u32)record->n);
+	u64 hash = 0;
+	while (reader.type_at < reader.header) {
+		const Mem value = rowsNextColumn(&reader);
+		hash = rowsMixValue(hash, &value, NULL);
+	}
+	return hash | 1;
+}
+
 /* Each name of a table has the hashes of its rows in the schema. Those of the same rows cancel out, which removes the name. */
 static int sealAddDefinition(void *context, BtCursor *cursor, Mem *record)
 {
@@ -84,7 +96,7 @@ static int sealAddDefinition(void *context, BtCursor *cursor, Mem *record)
 	if (table == NULL) {
 		return db->mallocFailed ? SQLITE_NOMEM : SQLITE_OK;
 	}
-	void *sum = (void *)((uptr)sqlite3HashFind(tables, table->zName) ^ (uptr)(rowsMixBytes(0, record->z, record->n, false) | 1));
+	void *sum = (void *)((uptr)sqlite3HashFind(tables, table->zName) ^ (uptr)sealHashRow(record));
 	return sqlite3HashInsert(tables, table->zName, sum) == sum && sum != NULL ? SQLITE_NOMEM : SQLITE_OK;
 }
 
