@@ -115,6 +115,7 @@ class IsolationTests {
 		begin(READ_COMMITTED);
 		Connection third = node.connect("?busyTimeout=30s");
 		third.setAutoCommit(false);
+		execute(this.first, "SELECT 1 FOR UPDATE");
 		execute(this.first, "CREATE TABLE other (a INT)");
 		CompletableFuture<Void> waiting = later(() -> {
 			execute(this.second, "UPDATE test SET value = value + 1 WHERE id = 1 " + returning);

@@ -35,8 +35,9 @@ class StatementRoundTripTests extends AbstractRoundTripTests {
 		assertThat(this.proxy.roundTrips(() -> count(this.connection, "select id from t where id > 0"))).isOne();
 		assertThat(this.proxy.roundTrips(() -> execute("insert into t (name) values ('x')"))).isOne();
 		assertThat(this.proxy.roundTrips(() -> execute("update t set name = 'y'"))).isOne();
-		assertThat(this.proxy.roundTrips(() -> execute("create table u (a)"))).as("the whole lock, and the definition")
-			.isEqualTo(2);
+		assertThat(this.proxy.roundTrips(() -> execute("create table u (a)")))
+			.as("the mode of its locks, and the definition in a transaction")
+			.isEqualTo(4);
 	}
 
 	@Test

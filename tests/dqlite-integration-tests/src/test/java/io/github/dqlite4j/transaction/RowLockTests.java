@@ -186,8 +186,7 @@ class RowLockTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "select 1 for update",
-			"with a as (delete from entry returning 1) select count(*) from a, account",
-			"alter table account add column note text", "create table other (a int)" })
+			"with a as (delete from entry returning 1) select count(*) from a, account" })
 	void wholeLockWaitsForAllAndStopsNobodyMeanwhile(String sql) throws Exception {
 		SteppedClient first = client().runs(add(1, 1));
 		SteppedClient whole = client().waitsIn(sql);

@@ -75,7 +75,7 @@ public final class IdleLimitNode implements AutoCloseable {
 	}
 
 	private void writeAsAnother(String busyTimeout) throws SQLException {
-		Sql.execute(url() + "?busyTimeout=" + busyTimeout, "create table another (a)");
+		Sql.execute(url() + "?busyTimeout=" + busyTimeout, "begin immediate", "create table another (a)", "commit");
 	}
 
 	/**

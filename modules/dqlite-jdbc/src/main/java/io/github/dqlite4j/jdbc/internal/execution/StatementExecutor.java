@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.execution;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
+import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -327,25 +328,47 @@ public final class StatementExecutor {
 		return result;
 	}
 
+	/**
+	 * A definition or a long write gets a transaction, in which it stops only the writers
+	 * of its tables. That is not replayed on the next leader, so the statement then runs
+	 * alone again.
+	 */
 	private Response.Result executeAlone(SqlStatement statement, String sql, Parameters parameters, Deadline deadline)
 			throws SQLException {
-		RowLocks rowLocks = this.transaction.rowLocks();
-		if (rowLocks.gainsByTransaction(statement)) {
-			return Atomically.run(this, true, deadline, () -> execute(statement, parameters, deadline));
-		}
-		try {
-			Response.Result result = this.autoCommitWrites.run(statement, sql, parameters, deadline);
-			changed(statement);
-			return result;
-		}
-		catch (SQLException ex) {
-			if (ex.getErrorCode() != FailureKind.LONG_WRITE_CODE) {
-				throw ex;
+		boolean defines = this.transaction.rowLocks().gainsByTransaction(statement);
+		Response.Result result = defines ? executeUnlessLost(statement, true, parameters, deadline) : null;
+		while (result == null) {
+			try {
+				result = this.autoCommitWrites.run(statement, sql, parameters, deadline);
+				changed(statement);
 			}
-			return Atomically.run(this, deadline, () -> {
-				rowLocks.expectLongWrite();
+			catch (SQLException ex) {
+				if (ex.getErrorCode() != FailureKind.LONG_WRITE_CODE) {
+					throw ex;
+				}
+				result = executeUnlessLost(statement, false, parameters, deadline);
+			}
+		}
+		return result;
+	}
+
+	private Response.@Nullable Result executeUnlessLost(SqlStatement statement, boolean defines, Parameters parameters,
+			Deadline deadline) throws SQLException {
+		int losses = this.transaction.losses();
+		try {
+			return Atomically.run(this, defines, deadline, () -> {
+				if (!defines) {
+					this.transaction.rowLocks().expectLongWrite();
+				}
 				return execute(statement, parameters, deadline);
 			});
+		}
+		catch (SQLTransactionRollbackException ex) {
+			if (this.transaction.losses() == losses) {
+				throw ex;
+			}
+			prepareContext(statement, deadline);
+			return null;
 		}
 	}
 

@@ -58,6 +58,8 @@ final class Failover {
 
 	private @Nullable String refusal;
 
+	private int refusals;
+
 	private FailoverReplay.KeyListener keyListener = (before, now) -> {
 	};
 
@@ -222,6 +224,11 @@ final class Failover {
 	private void refused(Refusal reason, @Nullable String clause) {
 		this.sessions.cluster().failovers().replayRefused(reason);
 		this.refusal = clause;
+		this.refusals++;
+	}
+
+	int refusals() {
+		return this.refusals;
 	}
 
 	/**

@@ -147,6 +147,14 @@ public final class Transaction {
 		return this.failover;
 	}
 
+	/**
+	 * Return how many transactions of the connection were lost by accident, and not
+	 * replayed.
+	 */
+	public int losses() {
+		return this.failover.refusals();
+	}
+
 	public Failures failures() {
 		return this.failures;
 	}
