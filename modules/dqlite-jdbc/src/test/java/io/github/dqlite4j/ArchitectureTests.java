@@ -58,7 +58,9 @@ class ArchitectureTests {
 			Map.entry("client.backup", "protocol client.net client client.internal client.backup.internal"),
 			Map.entry("client.backup.internal", "protocol client.internal"),
 			Map.entry("jdbc.internal.backup", "jdbc.internal.text"),
-			Map.entry("jdbc.internal.sqlite", "jdbc.internal.functions jdbc.internal.values jdbc.type"),
+			Map.entry("jdbc.internal.sqlite",
+					"client.internal jdbc.internal.backup jdbc.internal.functions jdbc.internal.syntax jdbc.internal.text "
+							+ "jdbc.internal.values jdbc.type"),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader jdbc.internal.text"),
 			Map.entry("jdbc.metadata",
 					"jdbc.internal.syntax jdbc.internal.schema protocol jdbc.internal.hook jdbc.sql "

@@ -116,7 +116,7 @@ public final class BackupCommand implements Callable<Integer> {
 	private void check(DatabaseName database, Path copy, Progress progress) throws IOException {
 		progress.showTime("check " + database);
 		try (SourceFile file = SourceFile.open(copy)) {
-			FileCheck check = FileCheck.full(file.connection());
+			FileCheck check = file.checkBackup();
 			if (!check.damage().isEmpty()) {
 				throw new IOException("The backup of database '" + database + "' is damaged and was deleted: "
 						+ check.damage() + ". Use --no-check to keep it.");

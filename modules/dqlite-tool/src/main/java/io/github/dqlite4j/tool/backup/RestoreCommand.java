@@ -245,11 +245,11 @@ public final class RestoreCommand implements Callable<Integer> {
 
 	private int restoreMissingRows(ConnectionOptions options, Path file, String name) throws IOException, SQLException {
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
-		verify(file, false, false, progress);
+		boolean verified = verify(file, false, false, progress);
 		try (SourceFile source = SourceFile.open(file);
 				RestoreTarget target = RestoreTarget.of(options, options.database())) {
 			requireBackup(source, options.database());
-			check(source, new TargetEngines(new Cluster(options), this.cluster.timeout()), progress);
+			check(source, new TargetEngines(new Cluster(options), this.cluster.timeout()), verified, progress);
 			List<Map<String, Object>> report = new MissingRows(source, target, progress, this::warn)
 				.run(SettingText.entries(this.incompleteTables));
 			target.clearEvents();
@@ -280,7 +280,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			TargetEngines engines = new TargetEngines(new Cluster(options), this.cluster.timeout());
 			requireBackup(source, options.database());
 			target.requireEngineFor(source);
-			check(source, engines, progress);
+			check(source, engines, verified, progress);
 			if (this.convertDates) {
 				source.convertDates();
 			}
@@ -360,7 +360,7 @@ public final class RestoreCommand implements Callable<Integer> {
 		for (Path file : branches.files()) {
 			try (SourceFile part = SourceFile.open(file)) {
 				target.requireEngineFor(part);
-				check(part, engines, progress);
+				check(part, engines, verified, progress);
 				restarts(part, source);
 			}
 		}
@@ -418,7 +418,13 @@ public final class RestoreCommand implements Callable<Integer> {
 		progress.clear();
 	}
 
-	private void check(SourceFile source, TargetEngines engines, Progress progress) throws SQLException {
+	/**
+	 * Run SQLite's check.
+	 * @param verified whether the file has matched its checksum, and so is no database
+	 * that another program has in use
+	 */
+	private void check(SourceFile source, TargetEngines engines, boolean verified, Progress progress)
+			throws SQLException {
 		if (source.isUnfinishedRestore()) {
 			throw new CommandFailure("The file " + source.path() + " is a backup of an unfinished restore."
 					+ " Restore the original file instead.");
@@ -426,7 +432,8 @@ public final class RestoreCommand implements Callable<Integer> {
 		progress.showTime("check " + source.path().getFileName());
 		FileCheck check;
 		try {
-			check = this.unchecked ? FileCheck.quick(source.connection()) : FileCheck.full(source.connection());
+			check = this.unchecked ? FileCheck.quick(source.connection())
+					: verified ? source.checkBackup() : FileCheck.full(source.connection());
 		}
 		finally {
 			progress.clear();

@@ -22,6 +22,8 @@ import org.sqlite.SQLiteJDBCLoader;
 import io.github.dqlite4j.client.SequenceState;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
 import io.github.dqlite4j.client.internal.EventTable;
+import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
+import io.github.dqlite4j.jdbc.internal.sqlite.ScanningCheck;
 import io.github.dqlite4j.jdbc.internal.sqlite.SchemaFunctions;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.node.internal.libraries.NativeDependency;
@@ -39,6 +41,11 @@ public final class SourceFile implements Closeable {
 			SELECT EXISTS (SELECT 1 FROM pragma_index_list(%1$s) WHERE "unique")
 				AND EXISTS (SELECT 1 FROM sqlite_schema
 					WHERE tbl_name = %1$s AND type <> 'trigger' AND sql LIKE '%%like%%')""";
+
+	/**
+	 * A node may run on the same machine, so the check does not take all of many cores.
+	 */
+	private static final int CHECK_THREADS = Math.min(4, Runtime.getRuntime().availableProcessors());
 
 	private final Path path;
 
@@ -116,6 +123,14 @@ public final class SourceFile implements Closeable {
 	 */
 	public Connection connection() {
 		return this.connection;
+	}
+
+	/**
+	 * Check the pages, the rows and the entries of all indexes, of a file that is known
+	 * to be a backup.
+	 */
+	FileCheck checkBackup() throws SQLException {
+		return ScanningCheck.run(this.connection, this.path, CHECK_THREADS);
 	}
 
 	/**

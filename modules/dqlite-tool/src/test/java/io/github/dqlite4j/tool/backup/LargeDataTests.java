@@ -61,6 +61,17 @@ class LargeDataTests {
 	}
 
 	@Test
+	void indexOfTextsIsCheckedInASmallHeap() throws Exception {
+		awaitLargeTransactions(node.address());
+		String url = node.url("texts");
+		Sql.execute(url, "CREATE TABLE t (id bigint PRIMARY KEY, v text)",
+				"INSERT INTO t SELECT i, md5(i::text) FROM generate_series(1, 50000) AS g (i)",
+				"CREATE INDEX t_v ON t (v)");
+		assertThat(Sql.rows(url, "SELECT coll FROM pragma_index_xinfo('t_v')")).contains("dqlite_unicode");
+		runInSmallHeap("backup", "-u", url, this.directory.resolve("texts.db").toString());
+	}
+
+	@Test
 	void indexOfALargeTableIsCreatedAfterItsRows() throws Exception {
 		awaitLargeTransactions(node.address());
 		Tool.run("restore", "-u", node.url("last"), indexedFile()).ok();

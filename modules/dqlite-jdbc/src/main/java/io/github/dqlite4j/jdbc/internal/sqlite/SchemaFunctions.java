@@ -7,6 +7,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Locale;
+import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import org.sqlite.Collation;
@@ -30,6 +32,7 @@ import io.github.dqlite4j.jdbc.internal.values.UnicodeCollation;
 import io.github.dqlite4j.jdbc.internal.values.Words;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.sqlite.SQLiteOpenMode;
 
 /**
  * The scalar functions and the collations whose answers depend only on their arguments,
@@ -43,6 +46,11 @@ public final class SchemaFunctions {
 
 	/** The flags of a function that a schema may call. */
 	public static final int FLAGS = INNOCUOUS | Function.FLAG_DETERMINISTIC;
+
+	private static final Map<String, Comparator<String>> COLLATIONS = Map.of("dqlite_decimal", SchemaFunctions::compare,
+			"dqlite_unicode", UnicodeCollation::compare, "dqlite_jsonb", JsonbCollation::compare,
+			"dqlite_unicode_nocase", UnicodeCollation::compareIgnoringCase, "dqlite_citext",
+			(a, b) -> UnicodeCollation.compare(Cases.lower(a), Cases.lower(b)));
 
 	private final SQLiteConnection connection;
 
@@ -65,6 +73,8 @@ public final class SchemaFunctions {
 	public static Connection openFile(Path file) throws SQLException {
 		SQLiteConfig config = new SQLiteConfig();
 		config.setReadOnly(true);
+		// the driver already locks the connection for each call
+		config.setOpenMode(SQLiteOpenMode.NOMUTEX);
 		Connection connection = config.createConnection("jdbc:sqlite:" + file.toAbsolutePath().toUri());
 		try {
 			addTo(connection.unwrap(SQLiteConnection.class));
@@ -76,7 +86,17 @@ public final class SchemaFunctions {
 		}
 	}
 
+	/**
+	 * Return the order of one of our collations, or {@code null} for another name.
+	 */
+	static @Nullable Comparator<String> collation(String name) {
+		return COLLATIONS.get(name.toLowerCase(Locale.ROOT));
+	}
+
 	private void addAll() throws SQLException {
+		for (Map.Entry<String, Comparator<String>> collation : COLLATIONS.entrySet()) {
+			addCollation(collation.getKey(), collation.getValue());
+		}
 		addDecimals();
 		addTexts();
 		Function.create(this.connection, "dqlite_convert", new SqlFunction(3, new ConvertFunction(this.connection)), 4,
@@ -112,11 +132,10 @@ public final class SchemaFunctions {
 				this.connection, "dqlite_fit", new SqlFunction(4, (x) -> Decimals
 					.fit(Decimals.of(x.value(0), x.name(4)), x.integer(1), x.integer(2), x.text(3), x.name(4))),
 				5, FLAGS);
-		addCollation("decimal", SchemaFunctions::compare);
 	}
 
 	private void addCollation(String name, Comparator<String> order) throws SQLException {
-		Collation.create(this.connection, "dqlite_" + name, new Collation() {
+		Collation.create(this.connection, name, new Collation() {
 
 			@Override
 			protected int xCompare(String first, String second) {
@@ -142,10 +161,6 @@ public final class SchemaFunctions {
 		add("json_contains", 2, (x) -> JsonContainment.test(x.value(0), x.value(1)));
 		add("md5", 1, (x) -> Digests.md5((x.value(0) instanceof byte[] bytes) ? bytes : x.text(0)));
 		add("sha256", 1, (x) -> Digests.sha256((x.value(0) instanceof byte[] bytes) ? bytes : x.text(0)));
-		addCollation("unicode", UnicodeCollation::compare);
-		addCollation("jsonb", JsonbCollation::compare);
-		addCollation("unicode_nocase", UnicodeCollation::compareIgnoringCase);
-		addCollation("citext", (a, b) -> UnicodeCollation.compare(Cases.lower(a), Cases.lower(b)));
 	}
 
 	private void addOperation(String name, Operation operation) throws SQLException {

@@ -6,17 +6,14 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.RecordFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
  * SQLite's encoding of a row: the size of the header, the type of each value, and the
- * values. Sizes and types are varints, which have seven bits in each byte but the ninth.
+ * values. {@link RecordFormat} reads sizes and types.
  */
 final class Records {
-
-	private static final int LONGEST_VARINT = 9;
-
-	private static final int[] FIXED_SIZES = { 0, 1, 2, 3, 4, 6, 8, 8, 0, 0, 0, 0 };
 
 	private static final int LONG = 6;
 
@@ -29,21 +26,10 @@ final class Records {
 	private Records() {
 	}
 
-	static long readVarint(ByteBuffer in) {
-		long value = 0;
-		for (int i = 1; i < LONGEST_VARINT; i++) {
-			byte next = in.get();
-			value = value << 7 | next & 0x7f;
-			if (next >= 0) {
-				return value;
-			}
-		}
-		return value << Byte.SIZE | in.get() & 0xff;
-	}
-
 	static byte[] varint(long value) {
 		boolean isLongest = value >>> 56 != 0;
-		int length = isLongest ? LONGEST_VARINT : Math.max(1, (Long.SIZE - Long.numberOfLeadingZeros(value) + 6) / 7);
+		int length = isLongest ? RecordFormat.LONGEST_VARINT
+				: Math.max(1, (Long.SIZE - Long.numberOfLeadingZeros(value) + 6) / 7);
 		byte[] bytes = new byte[length];
 		bytes[length - 1] = (byte) (isLongest ? value : value & 0x7f);
 		long rest = value >>> (isLongest ? Byte.SIZE : 7);
@@ -59,7 +45,7 @@ final class Records {
 	 */
 	static int count(ByteBuffer beginning) {
 		int count = 0;
-		long end = (beginning.remaining() > 1) ? Math.min(readVarint(beginning), beginning.limit()) : 0;
+		long end = (beginning.remaining() > 1) ? Math.min(RecordFormat.readVarint(beginning), beginning.limit()) : 0;
 		while (beginning.position() < end) {
 			count += (beginning.get() >= 0) ? 1 : 0;
 		}
@@ -68,12 +54,12 @@ final class Records {
 
 	static List<Value> decode(byte[] record) {
 		ByteBuffer header = ByteBuffer.wrap(record);
-		int end = (int) readVarint(header);
+		int end = (int) RecordFormat.readVarint(header);
 		ByteBuffer body = ByteBuffer.wrap(record).position(end);
 		List<Value> values = new ArrayList<>();
 		while (header.position() < end) {
-			long type = readVarint(header);
-			int size = (type < FIXED_SIZES.length) ? FIXED_SIZES[(int) type] : (int) ((type - FIXED_SIZES.length) / 2);
+			long type = RecordFormat.readVarint(header);
+			int size = RecordFormat.sizeOf(type);
 			values.add(new Value(type, body.slice(body.position(), size)));
 			body.position(body.position() + size);
 		}

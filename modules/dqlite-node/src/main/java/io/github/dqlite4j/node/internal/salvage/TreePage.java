@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.RecordFormat;
 import io.github.dqlite4j.node.internal.raft.Entry;
 import org.jspecify.annotations.Nullable;
 
@@ -87,8 +88,8 @@ record TreePage(int number, boolean hasRowIds, boolean isLeaf, List<Cell> cells,
 
 	private static Cell readCell(ByteBuffer bytes, boolean hasRowIds, boolean isLeaf) {
 		int child = isLeaf ? 0 : bytes.getInt();
-		long size = (isLeaf || !hasRowIds) ? Records.readVarint(bytes) : 0;
-		long key = hasRowIds ? Records.readVarint(bytes) : 0;
+		long size = (isLeaf || !hasRowIds) ? RecordFormat.readVarint(bytes) : 0;
+		long key = hasRowIds ? RecordFormat.readVarint(bytes) : 0;
 		int local = localSize(size, hasRowIds);
 		return new Cell(child, key, size, bytes.slice(bytes.position(), local),
 				(local < size) ? bytes.getInt(bytes.position() + local) : 0);

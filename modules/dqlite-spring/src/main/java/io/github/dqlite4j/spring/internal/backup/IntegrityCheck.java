@@ -13,6 +13,7 @@ import org.sqlite.SQLiteJDBCLoader;
 
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
+import io.github.dqlite4j.jdbc.internal.sqlite.ScanningCheck;
 import io.github.dqlite4j.jdbc.internal.sqlite.SchemaFunctions;
 import io.github.dqlite4j.node.internal.libraries.NativeDependency;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -41,7 +42,8 @@ public final class IntegrityCheck implements BackupListener {
 	public void complete(DatabaseName database, Path file) throws IOException {
 		loadSqlite(file);
 		try (Connection connection = SchemaFunctions.openFile(file)) {
-			FileCheck check = FileCheck.full(connection);
+			// the other cores are for the application
+			FileCheck check = ScanningCheck.run(connection, file, 1);
 			if (!check.damage().isEmpty()) {
 				throw new IOException("The backup of database '" + database + "' is damaged: " + check.damage());
 			}
