@@ -1,8 +1,6 @@
 package io.github.dqlite4j.tool.backup;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +14,7 @@ import java.util.function.Consumer;
 import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.tool.backup.SchemaObject.Kind;
+import io.github.dqlite4j.tool.backup.internal.RowBatches;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.Progress;
 
@@ -255,16 +254,13 @@ final class DatabaseRestore {
 
 	private void copyInternal(String name, List<String> columns) throws SQLException {
 		SourceTable table = new SourceTable(name, columns, Map.of(), null, 0, false);
-		RowBatchBuffer buffer = new RowBatchBuffer(table, this.source.isUtf8());
-		try (Statement statement = this.source.connection().createStatement();
-				ResultSet rows = statement.executeQuery(table.selectSql())) {
-			while (rows.next()) {
-				buffer.add(rows);
-			}
+		List<SourceRow> rows = new ArrayList<>();
+		try (RowBatches<SourceRow> batches = TableCopy.batchesOf(this.source, table)) {
+			batches.forEach(rows::addAll);
 		}
 		this.target.inTransaction((connection) -> {
 			RestoreTarget.execute(connection, "DELETE FROM " + name);
-			buffer.writeTo(connection, 0, buffer.size());
+			RowInserts.write(connection, table, rows);
 		});
 	}
 

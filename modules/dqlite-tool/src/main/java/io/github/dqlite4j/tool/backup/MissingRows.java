@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.sqlite.RowReader;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -253,7 +254,7 @@ final class MissingRows {
 		List<SourceRow> missing = new ArrayList<>();
 		long changed = 0;
 		try (PreparedStatement query = RestoreTarget.prepare(connection, table.compareSql(values(rows)));
-				ResultSet found = bind(query, rows).executeQuery()) {
+				ResultSet found = SourceRow.bind(query, rows).executeQuery()) {
 			while (found.next()) {
 				if (found.getBoolean(2)) {
 					missing.add(rows.get(found.getInt(1)));
@@ -268,7 +269,7 @@ final class MissingRows {
 
 	private static long insert(Connection connection, KeyedTable table, List<SourceRow> rows) throws SQLException {
 		try (PreparedStatement insert = RestoreTarget.prepare(connection, table.insertSql(values(rows)))) {
-			return bind(insert, rows).executeUpdate();
+			return SourceRow.bind(insert, rows).executeUpdate();
 		}
 	}
 
@@ -282,16 +283,6 @@ final class MissingRows {
 			sql.append(i).append(')');
 		}
 		return sql.toString();
-	}
-
-	private static PreparedStatement bind(PreparedStatement statement, List<SourceRow> rows) throws SQLException {
-		int index = 1;
-		for (SourceRow row : rows) {
-			for (Object value : row.values()) {
-				statement.setObject(index++, value);
-			}
-		}
-		return statement;
 	}
 
 	private CommandFailure failure(KeyedTable table, SQLException ex) {
@@ -326,7 +317,7 @@ final class MissingRows {
 		}
 
 		void add(ResultSet result) throws SQLException {
-			SourceRow row = SourceRow.read(result, this.width, MissingRows.this.utf8);
+			SourceRow row = SourceRow.of(new RowReader(result, MissingRows.this.utf8).read(), MissingRows.this.utf8);
 			this.rows.add(row);
 			this.bytes += row.bytes();
 		}

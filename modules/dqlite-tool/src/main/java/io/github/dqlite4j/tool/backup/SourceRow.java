@@ -2,11 +2,13 @@ package io.github.dqlite4j.tool.backup;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.sqlite.RowReader;
+import io.github.dqlite4j.tool.backup.internal.RowBatches;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,28 +20,34 @@ import org.jspecify.annotations.Nullable;
  */
 record SourceRow(@Nullable Object[] values, boolean[] asBytes, long bytes) {
 
-	private static final int VALUE_SIZE = 8;
-
 	/**
-	 * Read the current row of a result.
+	 * Convert the values of a {@link RowReader}.
 	 * @param utf8 whether the file stores text as UTF-8
 	 */
-	static SourceRow read(ResultSet source, int width, boolean utf8) throws SQLException {
-		@Nullable Object[] values = new Object[width];
-		boolean[] asBytes = new boolean[width];
-		long bytes = (long) VALUE_SIZE * width;
-		for (int i = 0; i < width; i++) {
-			Object value = source.getObject(i + 1);
-			if (value instanceof String text) {
-				bytes += text.length();
-				asBytes[i] = utf8 && !canBeSentAsText(text);
+	static SourceRow of(@Nullable Object[] stored, boolean utf8) {
+		@Nullable Object[] values = stored.clone();
+		boolean[] asBytes = new boolean[values.length];
+		for (int i = 0; i < values.length; i++) {
+			if (values[i] instanceof RowReader.Text text) {
+				String decoded = text.toString();
+				asBytes[i] = utf8 && !canBeSentAsText(decoded);
+				values[i] = asBytes[i] ? text.bytes() : decoded;
 			}
-			else if (value instanceof byte[] blob) {
-				bytes += blob.length;
-			}
-			values[i] = asBytes[i] ? source.getBytes(i + 1) : value;
 		}
-		return new SourceRow(values, asBytes, bytes);
+		return new SourceRow(values, asBytes, RowBatches.sizeOf(stored));
+	}
+
+	/**
+	 * Set the parameters of a statement to the values of rows, one row after the other.
+	 */
+	static PreparedStatement bind(PreparedStatement statement, List<SourceRow> rows) throws SQLException {
+		int index = 1;
+		for (SourceRow row : rows) {
+			for (Object value : row.values()) {
+				statement.setObject(index++, value);
+			}
+		}
+		return statement;
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.tool.backup;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -69,17 +70,18 @@ record SourceTable(String name, List<String> columns, Map<String, String> conver
 	}
 
 	/**
-	 * Return the statement that writes one row.
+	 * Return the statement that writes some rows.
 	 * @param castToText for each value, whether it is text that is sent as bytes
 	 */
-	String insertSql(boolean[] castToText) {
+	String insertSql(boolean[] castToText, int rows) {
 		List<String> placeholders = new ArrayList<>();
 		for (boolean cast : castToText) {
 			placeholders.add(cast ? "CAST(? AS TEXT)" : "?");
 		}
+		String row = placeholders.stream().collect(Collectors.joining(", ", "(", ")"));
 		return RECHECKED_INSERT + "INTO " + Quoting.name(this.name)
-				+ values().stream().collect(Collectors.joining(", ", " (", ")"))
-				+ placeholders.stream().collect(Collectors.joining(", ", " VALUES (", ")"));
+				+ values().stream().collect(Collectors.joining(", ", " (", ")")) + " VALUES "
+				+ String.join(", ", Collections.nCopies(rows, row));
 	}
 
 }

@@ -4,12 +4,13 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.tool.backup.internal.RowBatches;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,12 @@ final class TableCopy {
 	 * An index on a larger table could be a larger transaction than a batch of rows.
 	 */
 	private static final long LARGE_TABLE = 4L * 1024 * 1024;
+
+	/**
+	 * A batch of rows is one transaction. That is one entry of the replicated log, and
+	 * blocks others while it is sent.
+	 */
+	private static final long BATCH_BYTES = 4L * 1024 * 1024;
 
 	private final SourceFile source;
 
@@ -93,19 +100,11 @@ final class TableCopy {
 			this.target.inTransaction((connection) -> RestoreTarget.execute(connection,
 					"DELETE FROM " + Quoting.name(this.table.name())));
 		}
-		RowBatchBuffer buffer = new RowBatchBuffer(this.table, this.source.isUtf8());
-		try (Statement statement = this.source.connection().createStatement();
-				ResultSet rows = statement.executeQuery(this.table.selectSql())) {
-			boolean more = rows.next();
-			while (more) {
-				buffer.add(rows);
-				more = rows.next();
-				if (buffer.isFull() || !more) {
-					write(buffer, 0, buffer.size());
-					progress.accept(buffer.size());
-					buffer.clear();
-				}
-			}
+		try (RowBatches<SourceRow> batches = batchesOf(this.source, this.table)) {
+			batches.forEach((rows) -> {
+				write(rows);
+				progress.accept(rows.size());
+			});
 		}
 		if (this.caseSensitiveLike || this.ignoresChecks) {
 			// turning case_sensitive_like off does not undo all of its effects
@@ -113,9 +112,18 @@ final class TableCopy {
 		}
 	}
 
-	private void write(RowBatchBuffer buffer, int from, int to) throws SQLException {
+	/**
+	 * Begin to read the rows of a table.
+	 */
+	static RowBatches<SourceRow> batchesOf(SourceFile source, SourceTable table) throws SQLException {
+		boolean utf8 = source.isUtf8();
+		return new RowBatches<>(source.connection(), table.selectSql(), utf8, BATCH_BYTES,
+				(values) -> SourceRow.of(values, utf8));
+	}
+
+	private void write(List<SourceRow> rows) throws SQLException {
 		try {
-			this.target.inTransaction((connection) -> insert(connection, buffer, from, to));
+			this.target.inTransaction((connection) -> insert(connection, rows));
 		}
 		catch (SQLException ex) {
 			if (SqlState.CHECK_VIOLATION.equals(ex.getSQLState()) && !this.ignoresChecks
@@ -123,11 +131,11 @@ final class TableCopy {
 				this.violations.accept("Rows of the table '" + this.table.name()
 						+ "' violate a CHECK constraint as SQLite evaluates it now.");
 				this.ignoresChecks = true;
-				write(buffer, from, to);
+				write(rows);
 			}
-			else if (TOO_LARGE.equals(ex.getSQLState()) && to - from > 1) {
-				write(buffer, from, (from + to) / 2);
-				write(buffer, (from + to) / 2, to);
+			else if (TOO_LARGE.equals(ex.getSQLState()) && rows.size() > 1) {
+				write(rows.subList(0, rows.size() / 2));
+				write(rows.subList(rows.size() / 2, rows.size()));
 			}
 			else {
 				throw ex;
@@ -135,7 +143,7 @@ final class TableCopy {
 		}
 	}
 
-	private void insert(Connection connection, RowBatchBuffer buffer, int from, int to) throws SQLException {
+	private void insert(Connection connection, List<SourceRow> rows) throws SQLException {
 		if (this.ignoresChecks) {
 			RestoreTarget.set(connection, "ignore_check_constraints = ON");
 		}
@@ -143,13 +151,13 @@ final class TableCopy {
 			RestoreTarget.set(connection, "case_sensitive_like = ON");
 		}
 		if (this.relaxed == null) {
-			buffer.writeTo(connection, from, to);
+			RowInserts.write(connection, this.table, rows);
 			return;
 		}
 		// both changes are in this transaction, so no other connection sees the first
 		String definition = definition(connection);
 		define(connection, this.relaxed.relax(definition));
-		buffer.writeTo(connection, from, to);
+		RowInserts.write(connection, this.table, rows);
 		define(connection, definition);
 	}
 

@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
@@ -153,6 +155,20 @@ class RestoreTests {
 				"CREATE INDEX r_data ON r (length(data))",
 				"INSERT INTO r WITH RECURSIVE n(i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n WHERE i < 30000)"
 						+ " SELECT i, 'name ' || (i * 7919 % 30011), zeroblob(i % 400) FROM n");
+		assertRoundTrip(test, file);
+	}
+
+	@Test
+	void rowsThatShareAStatementKeepTheirValues(TestInfo test) throws SQLException {
+		Path file = this.directory.resolve("shared.db");
+		String numbers = " WITH RECURSIVE n(i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n WHERE i < 1003) SELECT ";
+		Content.create(file, "CREATE TABLE mixed (a, b)",
+				"INSERT INTO mixed" + numbers + "CASE WHEN i % 300 < 5 THEN CAST(x'ff00' AS TEXT) || i ELSE i END,"
+						+ " CASE i % 4 WHEN 0 THEN i * 1.0 WHEN 1 THEN '0' || i WHEN 2 THEN zeroblob(i % 3) END FROM n",
+				IntStream.range(0, 100)
+					.mapToObj((i) -> "c" + i)
+					.collect(Collectors.joining(", ", "CREATE TABLE wide (", ")")),
+				"INSERT INTO wide (c0, c99)" + numbers + "i, -i FROM n LIMIT 150");
 		assertRoundTrip(test, file);
 	}
 

@@ -1,5 +1,5 @@
 /**
- * The command that shows an archive.
+ * The command that shows an archive, and the reading of rows for a restore or an export.
  */
 @NullMarked
 package io.github.dqlite4j.tool.backup.internal;
