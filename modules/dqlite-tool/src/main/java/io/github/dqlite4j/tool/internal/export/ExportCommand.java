@@ -1,11 +1,7 @@
 package io.github.dqlite4j.tool.internal.export;
 
-import java.io.BufferedWriter;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -100,8 +96,8 @@ public final class ExportCommand implements Callable<Integer> {
 					.open((this.backup != null) ? this.backup : backUp(directory.path(), progress), REFUSAL)) {
 			verify(source, progress);
 			PsqlScript script = new PsqlScript(source, SettingText.entries(this.excluded), this.zone);
-			try (FileOutputStream bytes = new FileOutputStream(partial.toFile());
-					Writer text = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8))) {
+			try (FileOutputStream bytes = new FileOutputStream(partial.toFile())) {
+				CopyText text = new CopyText(bytes);
 				script.write(text, progress);
 				progress.showTime("write " + target.getFileName());
 				text.flush();

@@ -14,7 +14,6 @@ import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
@@ -43,6 +42,12 @@ final class PostgreSqlValues {
 
 	private static final Pattern SPECIAL_TIME = Pattern
 		.compile("(?i)-?infinity|24:00(:00)?|\\d{4}-\\d\\d-\\d\\d[-+:. \\d]* BC");
+
+	/**
+	 * From the year 1 to this one, {@link LocalDate#toString()} has the spelling of
+	 * {@link #DATE}, and is faster.
+	 */
+	private static final int LAST_PLAIN_YEAR = 9999;
 
 	private static final DateTimeFormatter DATE = new DateTimeFormatterBuilder()
 		.appendValue(ChronoField.YEAR_OF_ERA, 4, 10, SignStyle.NORMAL)
@@ -102,7 +107,15 @@ final class PostgreSqlValues {
 		if (text.indexOf('\0') >= 0) {
 			throw new SQLDataException("the text has the character U+0000. Remove it, or store the value as bytes");
 		}
-		return (kind.isTemporal() && !SPECIAL_TIME.matcher(text).matches()) ? time(text, kind) : text;
+		return (kind.isTemporal() && !isSpecialTime(text)) ? time(text, kind) : text;
+	}
+
+	/**
+	 * The pattern is slow, and the end of a text rules out most.
+	 */
+	private static boolean isSpecialTime(String text) {
+		return !text.isEmpty() && ("yYcC".indexOf(text.charAt(text.length() - 1)) >= 0 || text.startsWith("24:"))
+				&& SPECIAL_TIME.matcher(text).matches();
 	}
 
 	private String time(String text, Kind kind) throws SQLDataException {
@@ -117,25 +130,41 @@ final class PostgreSqlValues {
 		if (date != null && Math.abs(date.getYear()) == Year.MAX_VALUE) {
 			return (date.getYear() > 0) ? "infinity" : "-infinity";
 		}
-		if (kind == Kind.INSTANT && LOCAL.matcher(text).matches()) {
+		if (kind == Kind.INSTANT && parts.offset() == null && LOCAL.matcher(text).matches()) {
 			if (this.zone == null) {
 				throw new SQLDataException(
 						"'" + text + "' is a local time. Name the application's zone with --time-zone");
 			}
 			return time(TemporalText.of(Zones.instant(parts.dateTime(), this.zone)), kind);
 		}
-		StringJoiner spelled = new StringJoiner(" ");
+		StringBuilder spelled = new StringBuilder();
 		if (date != null) {
-			spelled.add(DATE.format(date));
+			spelled.append((date.getYear() >= 1 && date.getYear() <= LAST_PLAIN_YEAR) ? date : DATE.format(date))
+				.append(' ');
 		}
 		if (time != null) {
 			this.nanoseconds |= time.getNano() % 1000 != 0;
-			spelled.add(DateTimeFormatter.ISO_LOCAL_TIME.format(time));
+			appendTime(spelled, time);
+			spelled.append(' ');
 		}
 		if (parts.offset() != null) {
-			spelled.add(String.valueOf(parts.offset()));
+			spelled.append(parts.offset()).append(' ');
 		}
-		return spelled + ((date != null && date.getYear() < 1) ? " BC" : "");
+		return (date != null && date.getYear() < 1) ? spelled + "BC" : spelled.substring(0, spelled.length() - 1);
+	}
+
+	/**
+	 * Append a time as {@link DateTimeFormatter#ISO_LOCAL_TIME} does, but faster: with
+	 * its seconds, and without zeros at the end of its fraction.
+	 */
+	private static void appendTime(StringBuilder text, LocalTime time) {
+		text.append(time);
+		if (time.getNano() == 0 && time.getSecond() == 0) {
+			text.append(":00");
+		}
+		while (time.getNano() != 0 && text.charAt(text.length() - 1) == '0') {
+			text.setLength(text.length() - 1);
+		}
 	}
 
 }

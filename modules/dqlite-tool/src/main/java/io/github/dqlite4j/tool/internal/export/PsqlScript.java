@@ -2,7 +2,6 @@ package io.github.dqlite4j.tool.internal.export;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.ZoneId;
@@ -132,7 +131,7 @@ final class PsqlScript {
 	 * Write the script.
 	 * @throws CommandFailure with each column that has values which PostgreSQL can't hold
 	 */
-	void write(Writer out, Progress progress) throws IOException, SQLException {
+	void write(CopyText out, Progress progress) throws IOException, SQLException {
 		writePreparation(out);
 		List<String> refusals = new ArrayList<>();
 		for (TableExport table : this.tables) {
@@ -159,7 +158,7 @@ final class PsqlScript {
 	/**
 	 * Write all that can fail because the schema differs, before the first row.
 	 */
-	private void writePreparation(Writer out) throws IOException {
+	private void writePreparation(CopyText out) throws IOException {
 		try (InputStream procedures = Objects.requireNonNull(PsqlScript.class.getResourceAsStream("load.sql"))) {
 			out.write(new String(procedures.readAllBytes(), StandardCharsets.UTF_8));
 		}

@@ -1,12 +1,9 @@
 package io.github.dqlite4j.tool.internal.export;
 
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.sql.ResultSet;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -21,25 +18,23 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.SqlErrors;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.sqlite.RowReader;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.tool.backup.SourceFile;
+import io.github.dqlite4j.tool.backup.internal.RowBatches;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the rows of a table in the text format of COPY, one value at a time.
+ * Writes the rows of a table in the text format of COPY.
  */
 final class TableExport {
 
-	private static final String ESCAPED = "\\\t\n\r";
-
-	private static final String ESCAPES = "\\tnr";
-
-	private static final int CHUNK = 4096;
+	private static final long BATCH_BYTES = 256 * 1024;
 
 	private final SourceFile source;
 
@@ -52,6 +47,8 @@ final class TableExport {
 	private final List<PostgreSqlValues> values;
 
 	private final Map<String, Refused> refused = new LinkedHashMap<>();
+
+	private long written;
 
 	TableExport(SourceFile source, Table model, @Nullable ZoneId zone) throws SQLException {
 		this.source = source;
@@ -102,76 +99,65 @@ final class TableExport {
 	 * Write all rows. The result is only valid if there are no {@link #refusals()}.
 	 * @return their number
 	 */
-	long write(Writer out, Progress progress) throws IOException, SQLException {
+	long write(CopyText out, Progress progress) throws IOException, SQLException {
 		// an index that SQLite now computes differently could lack rows
 		String from = " FROM " + Quoting.name(name()) + " NOT INDEXED";
 		String activity = "export " + Output.printable(name());
 		progress.showTime(activity);
 		long total = this.source.number("SELECT count(*)" + from);
-		long count = 0;
-		try (Statement statement = this.source.connection().createStatement();
-				ResultSet row = statement.executeQuery(columnNames().stream()
-					.map(Quoting::identifier)
-					.collect(Collectors.joining(", ", "SELECT ", from)))) {
-			while (row.next()) {
-				count++;
-				for (int i = 0; i < this.columns.size(); i++) {
-					try {
-						writeField(out, read(row, i));
-					}
-					catch (SQLDataException ex) {
-						this.refused.merge(this.columns.get(i).fullName(),
-								new Refused(1, key(row, count) + ": " + ex.getMessage()),
-								(first, next) -> new Refused(first.rows() + 1, first.example()));
-					}
-					out.write((i < this.columns.size() - 1) ? '\t' : '\n');
+		String select = columnNames().stream()
+			.map(Quoting::identifier)
+			.collect(Collectors.joining(", ", "SELECT ", from));
+		try (RowBatches<@Nullable Object[]> batches = new RowBatches<>(this.source.connection(), select, this.utf8,
+				BATCH_BYTES, (row) -> row)) {
+			batches.forEach((rows) -> {
+				for (@Nullable
+				Object[] row : rows) {
+					writeRow(out, row);
 				}
-				progress.show(activity, count, total, "rows");
-			}
+				progress.show(activity, this.written, total, "rows");
+			});
 		}
-		return count;
+		return this.written;
 	}
 
-	private @Nullable Object read(ResultSet row, int column) throws SQLException {
-		Object value = row.getObject(column + 1);
+	private void writeRow(CopyText out, @Nullable Object[] row) throws IOException, SQLException {
+		this.written++;
+		for (int i = 0; i < row.length; i++) {
+			try {
+				out.writeField(convert(row[i], i), i == row.length - 1);
+			}
+			catch (SQLDataException ex) {
+				this.refused.merge(this.columns.get(i).fullName(), new Refused(1, key(row) + ": " + ex.getMessage()),
+						(first, next) -> new Refused(first.rows() + 1, first.example()));
+			}
+		}
+	}
+
+	private @Nullable Object convert(@Nullable Object stored, int column) throws SQLException {
+		return (stored != null)
+				? this.values.get(column).convert((stored instanceof RowReader.Text text) ? decode(text) : stored)
+				: null;
+	}
+
+	private static String decode(RowReader.Text stored) throws SQLDataException {
+		String text = stored.toString();
 		// invalid UTF-8 is decoded to U+FFFD
-		if (this.utf8 && value instanceof String text && text.indexOf('\uFFFD') >= 0
-				&& !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), row.getBytes(column + 1))) {
+		if (text.indexOf('\uFFFD') >= 0 && !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), stored.bytes())) {
 			throw new SQLDataException("the text is not UTF-8. Correct it, or store it as bytes");
 		}
-		return (value != null) ? this.values.get(column).convert(value) : null;
+		return text;
 	}
 
-	private static void writeField(Writer out, @Nullable Object value) throws IOException {
-		if (value instanceof byte[] bytes) {
-			out.write("\\\\x");
-			for (int start = 0; start < bytes.length; start += CHUNK) {
-				out.write(HexFormat.of().formatHex(bytes, start, Math.min(start + CHUNK, bytes.length)));
-			}
-		}
-		else if (value instanceof String text) {
-			int written = 0;
-			for (int i = 0; i < text.length(); i++) {
-				int escape = ESCAPED.indexOf(text.charAt(i));
-				if (escape >= 0) {
-					out.write(text, written, i - written);
-					out.append('\\').append(ESCAPES.charAt(escape));
-					written = i + 1;
+	private String key(@Nullable Object[] row) {
+		StringJoiner key = new StringJoiner(", ").setEmptyValue("row " + this.written);
+		for (String column : this.model.key(null)) {
+			for (int i = 0; i < row.length; i++) {
+				if (this.columns.get(i).name().equalsIgnoreCase(column)) {
+					key.add(column + " = " + SqlErrors.shorten((row[i] instanceof byte[] bytes)
+							? "\\x" + HexFormat.of().formatHex(bytes) : String.valueOf(row[i])));
 				}
 			}
-			out.write(text, written, text.length() - written);
-		}
-		else {
-			out.write("\\N");
-		}
-	}
-
-	private String key(ResultSet row, long number) throws SQLException {
-		StringJoiner key = new StringJoiner(", ").setEmptyValue("row " + number);
-		for (String column : this.model.key(null)) {
-			Object value = row.getObject(column);
-			key.add(column + " = " + SqlErrors.shorten(
-					(value instanceof byte[] bytes) ? "\\x" + HexFormat.of().formatHex(bytes) : String.valueOf(value)));
 		}
 		return key.toString();
 	}

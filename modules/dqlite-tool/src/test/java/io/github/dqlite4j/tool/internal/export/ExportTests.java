@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.backup.DatabaseBackup;
@@ -165,6 +166,30 @@ class ExportTests {
 	void saysThatAScriptIsNoBackup() throws Exception {
 		exportBackup(Files.writeString(this.file.resolveSibling("old.sql"), "select 1;")).failed(1,
 				"is not a database, so it can't be a backup. Name the main file of a backup");
+	}
+
+	@Test
+	void textsAreEscapedAcrossBuffersAndBatches() throws Exception {
+		Path backup = this.file.resolveSibling("long.db");
+		Content.create(backup, "create table t (s text)", """
+				with recursive n (i) as (values (0) union all select i + 1 from n where i < 11)
+				insert into t select printf('%.*c', 65530 + i, 'x') || char(9, 233, 92) || i from n""");
+		exportBackup(backup).ok();
+		assertThat(rows(this.file))
+			.isEqualTo(IntStream.range(0, 12).mapToObj((i) -> "x".repeat(65530 + i) + "\\té\\\\" + i).toList());
+	}
+
+	@Test
+	void timesHaveSecondsAndNoZerosAtTheEnd() throws Exception {
+		Path backup = this.file.resolveSibling("times.db");
+		Content.create(backup, "create table t (at timestamp)",
+				"""
+						insert into t values ('2026-01-02 10:00'), ('2026-01-02 10:00:10.000000000'), ('0001-01-02 00:00:00.100'),
+							('2026-01-02 10:20:30.000120+02:00'), ('0000-01-02 10:00'), ('-Infinity'), ('0044-03-15 bc')""");
+		exportBackup(backup).ok();
+		assertThat(rows(this.file)).containsExactly("2026-01-02 10:00:00", "2026-01-02 10:00:10",
+				"0001-01-02 00:00:00.1", "2026-01-02 10:20:30.00012 +02:00", "0001-01-02 10:00:00 BC", "-Infinity",
+				"0044-03-15 bc");
 	}
 
 	@Test
