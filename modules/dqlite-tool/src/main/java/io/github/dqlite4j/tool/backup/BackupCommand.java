@@ -19,6 +19,7 @@ import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
+import io.github.dqlite4j.tool.cli.internal.CipherWarmUp;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -56,6 +57,7 @@ public final class BackupCommand implements Callable<Integer> {
 	public Integer call() throws IOException {
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
 		ConnectionOptions options = this.cluster.connectionOptions();
+		CipherWarmUp.startFor(options);
 		BackupResult result;
 		try {
 			result = new DatabaseBackup(new Cluster(options), listener(progress)).replaceExisting(this.replace)

@@ -28,6 +28,7 @@ import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
+import io.github.dqlite4j.tool.cli.internal.CipherWarmUp;
 import io.github.dqlite4j.tool.cli.internal.ScriptFile;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteException;
@@ -150,6 +151,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			.set(OptionKey.READ_TIMEOUT, READ_TIMEOUT)
 			.verbatim(false)
 			.build();
+		CipherWarmUp.startFor(options);
 		if (fromArchive) {
 			return restoreArchive(options);
 		}

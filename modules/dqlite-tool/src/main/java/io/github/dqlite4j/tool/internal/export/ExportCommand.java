@@ -32,6 +32,7 @@ import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.FailureReporter;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
+import io.github.dqlite4j.tool.cli.internal.CipherWarmUp;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -147,6 +148,7 @@ public final class ExportCommand implements Callable<Integer> {
 					"an export has the main branch as it is now: remove the options branch and at, and merge what you need",
 					null);
 		}
+		CipherWarmUp.startFor(options);
 		BackupListener listener = new BackupListener() {
 
 			@Override
