@@ -16,8 +16,8 @@ final class RowInserts {
 	private static final int MAX_ROWS = 128;
 
 	/**
-	 * Larger statements would be no faster. A value counts as eight bytes at least, so this
-	 * also keeps them far below SQLite's limit of 32,766 parameters.
+	 * Larger statements would be no faster. A value counts as eight bytes at least, so
+	 * this also keeps them far below SQLite's limit of 32,766 parameters.
 	 */
 	private static final long MAX_BYTES = 32 * 1024;
 
