@@ -1,11 +1,7 @@
 package io.github.dqlite4j.tool.internal.export;
 
-import java.io.BufferedWriter;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -36,6 +32,7 @@ import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.FailureReporter;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
+import io.github.dqlite4j.tool.cli.internal.CipherWarmUp;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -100,8 +97,8 @@ public final class ExportCommand implements Callable<Integer> {
 					.open((this.backup != null) ? this.backup : backUp(directory.path(), progress), REFUSAL)) {
 			verify(source, progress);
 			PsqlScript script = new PsqlScript(source, SettingText.entries(this.excluded), this.zone);
-			try (FileOutputStream bytes = new FileOutputStream(partial.toFile());
-					Writer text = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8))) {
+			try (FileOutputStream bytes = new FileOutputStream(partial.toFile())) {
+				CopyText text = new CopyText(bytes);
 				script.write(text, progress);
 				progress.showTime("write " + target.getFileName());
 				text.flush();
@@ -151,6 +148,7 @@ public final class ExportCommand implements Callable<Integer> {
 					"an export has the main branch as it is now: remove the options branch and at, and merge what you need",
 					null);
 		}
+		CipherWarmUp.startFor(options);
 		BackupListener listener = new BackupListener() {
 
 			@Override
