@@ -10,6 +10,7 @@ import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.workload.AppendWorkload;
 import io.github.dqlite4j.chaos.workload.BankWorkload;
+import io.github.dqlite4j.chaos.workload.JobsWorkload;
 import io.github.dqlite4j.chaos.workload.LocksWorkload;
 import io.github.dqlite4j.chaos.workload.NestedWorkload;
 import io.github.dqlite4j.chaos.workload.OutboxWorkload;
@@ -33,7 +34,7 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 		Duration duration) {
 
 	static final List<Supplier<Workload>> ALL_WORKLOADS = List.of(SetWorkload::new, BankWorkload::new,
-			AppendWorkload::new, VersionsWorkload::new, NestedWorkload::new, OutboxWorkload::new);
+			AppendWorkload::new, VersionsWorkload::new, NestedWorkload::new, OutboxWorkload::new, JobsWorkload::new);
 
 	/**
 	 * With fewer applications, whose TLS handshakes would overwhelm a busy machine.
