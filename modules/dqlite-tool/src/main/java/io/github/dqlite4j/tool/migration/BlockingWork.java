@@ -37,6 +37,10 @@ import io.github.dqlite4j.jdbc.sql.StatementKind;
  * follows the driver's choice between a rebuild and a cheaper way. Only new constraints
  * are taken from the statement itself, because the driver need not validate them for the
  * empty tables of a check.
+ * <p>
+ * A migration owns its tables, so its work only stops their writers. All others wait
+ * while its commit writes the changed pages, or if it takes {@link WholeLockUse the whole
+ * lock}.
  */
 final class BlockingWork {
 
@@ -52,6 +56,8 @@ final class BlockingWork {
 		.compile("SELECT 1 FROM main\\.(.+?) (?:NOT INDEXED|INDEXED BY .+) WHERE \\+(.+) = x'\\p{XDigit}+' LIMIT 1");
 
 	private final CatalogConnection connection;
+
+	private final WholeLockUse wholeLock;
 
 	private final List<SqlStatement> sent = new ArrayList<>();
 
@@ -70,8 +76,14 @@ final class BlockingWork {
 
 	private Schema schema = new Schema(Map.of(), Set.of(), Map.of());
 
+	/**
+	 * Whether the statement may write a row for each row of a table.
+	 */
+	private boolean writesInScan;
+
 	BlockingWork(Connection connection) throws SQLException {
 		this.connection = connection.unwrap(CatalogConnection.class);
+		this.wholeLock = new WholeLockUse(this.connection);
 		connection.unwrap(HookableConnection.class).watch(this.sent::add);
 	}
 
@@ -86,34 +98,43 @@ final class BlockingWork {
 	}
 
 	/**
-	 * Describe the work of the statement that has just succeeded.
-	 * @return the description, or an empty text if it does not grow
+	 * Describe the work of the statement that has just succeeded, and who waits for it.
+	 * @return the description, or an empty text if it stops nobody for long
 	 */
 	String of(SqlStatement statement) throws SQLException {
-		if (this.existing.isEmpty()) {
+		List<SqlStatement> steps = List.copyOf(this.sent);
+		String reason = this.wholeLock.of(statement, steps);
+		String work = this.existing.isEmpty() ? "" : workOnTables(statement, steps);
+		if (reason != null) {
+			return reason + ", which takes the whole lock. All writers wait until the commit";
+		}
+		if (work.isEmpty()) {
 			return "";
 		}
-		List<SqlStatement> steps = List.copyOf(this.sent);
+		boolean writesPages = this.writesInScan || this.found.values().stream().anyMatch(Work::writesPages);
+		return work + ((this.found.size() > 1) ? ". Their" : ". Its") + " writers wait"
+				+ (writesPages ? ", and so do all others while the commit writes the changed pages" : "");
+	}
+
+	private String workOnTables(SqlStatement statement, List<SqlStatement> steps) throws SQLException {
 		Schema before = this.schema;
 		if (!statement.kind().countsRows()) {
 			this.schema = readSchema();
 		}
 		this.found.clear();
+		this.writesInScan = false;
 		// IF EXISTS and IF NOT EXISTS can leave a statement without effect
 		boolean changed = !this.schema.definitions().equals(before.definitions());
 		if (changed) {
 			addConstraints(tree(statement));
 		}
 		for (SqlStatement step : steps) {
-			if (step.words().indexOf("VACUUM") == 0) {
-				return "writes the whole database";
-			}
 			if (step.kind() == StatementKind.DEFINITION) {
 				addDefinition(tree(step), changed, before);
 			}
 			else if (mayLoop(step)) {
 				addShortRows(step.sql());
-				addLoops(step.sql(), step.parameterCount());
+				addLoops(step.sql(), step.parameterCount(), step.kind().writes());
 			}
 		}
 		this.found.forEach((table, work) -> {
@@ -182,7 +203,7 @@ final class BlockingWork {
 			add(index.table(), Work.SORTS);
 		}
 		else if (step instanceof Statement.Derived derived && !derived.view() && changed) {
-			addLoops(derived.written().selection().text(), 0);
+			addLoops(derived.written().selection().text(), 0, true);
 		}
 		else if (step instanceof Definition.AlterTable alter) {
 			addConstraints(alter);
@@ -211,12 +232,13 @@ final class BlockingWork {
 		}
 	}
 
-	private void addLoops(String sql, int parameters) {
+	private void addLoops(String sql, int parameters, boolean writes) {
 		try {
 			ProgramLoops.find(this.connection, sql, parameters, (root, work) -> {
 				String table = this.schema.roots().get(root);
 				if (table != null) {
 					add(table, work);
+					this.writesInScan |= writes && work == Work.SCANS && this.existing.contains(table);
 				}
 			});
 		}

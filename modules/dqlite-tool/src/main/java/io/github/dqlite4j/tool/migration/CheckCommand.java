@@ -56,7 +56,7 @@ import io.github.dqlite4j.tool.internal.findings.Finding;
 @Command(name = "check",
 		description = { "Check SQL scripts that were written for another database, or the data of an existing one.",
 				"Runs scripts in a new, empty database, and lists what fails with the reason and the replacement."
-						+ " Notes name the statements that stop other writers for longer as a table grows."
+						+ " Notes name the statements that stop the writers of a table, or all writers."
 						+ " SQL in the code of the application is not checked.",
 				"Of a database, lists values that do not fit their columns or that queries may miss, and views"
 						+ " whose answer may change. Nothing is changed." })

@@ -33,6 +33,23 @@ final class ProgramLoops {
 	 */
 	static void find(CatalogConnection connection, String sql, int parameters, BiConsumer<Integer, Work> found)
 			throws SQLException {
+		List<List<Instruction>> programs = explain(connection, sql, parameters);
+		for (int i = 0; i < programs.size(); i++) {
+			find(programs.get(i), i == 0, found);
+		}
+	}
+
+	/**
+	 * Return whether a statement or one of its triggers may write to a virtual table.
+	 */
+	static boolean writesVirtualTable(CatalogConnection connection, String sql, int parameters) throws SQLException {
+		return explain(connection, sql, parameters).stream()
+			.flatMap(List::stream)
+			.anyMatch((step) -> step.is("VUpdate"));
+	}
+
+	private static List<List<Instruction>> explain(CatalogConnection connection, String sql, int parameters)
+			throws SQLException {
 		List<List<Instruction>> programs = new ArrayList<>();
 		try (PreparedStatement explain = connection.prepareCatalogQuery("EXPLAIN " + sql, parameters)) {
 			for (int i = 1; i <= parameters; i++) {
@@ -49,9 +66,7 @@ final class ProgramLoops {
 				}
 			}
 		}
-		for (int i = 0; i < programs.size(); i++) {
-			find(programs.get(i), i == 0, found);
-		}
+		return programs;
 	}
 
 	/**

@@ -152,8 +152,7 @@ final class ScriptCheck {
 		SQLException failure = attempt(sql, true);
 		String work = (failure == null) ? this.blocking.of(statement) : "";
 		if (!work.isEmpty()) {
-			this.notes.add(place.script() + ":" + place.line() + ": " + place.shown()
-					+ "\n    Note: other writers wait while this " + work);
+			this.notes.add(place.script() + ":" + place.line() + ": " + place.shown() + "\n    Note: this " + work);
 		}
 		useSchema(CreateSchema.nameIn(sql));
 		if (creates && words.contains("TABLE")) {

@@ -26,6 +26,14 @@ enum Work {
 		this.description = description;
 	}
 
+	/**
+	 * Return whether the pages that it writes grow with the table, whatever the
+	 * statement.
+	 */
+	boolean writesPages() {
+		return compareTo(SORTS) <= 0;
+	}
+
 	String on(String table) {
 		return this.description.formatted(table);
 	}

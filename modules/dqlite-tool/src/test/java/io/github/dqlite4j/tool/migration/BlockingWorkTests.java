@@ -20,7 +20,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class BlockingWorkTests {
 
-	private static final String NOTE = "    Note: other writers wait while this ";
+	private static final String NOTE = "    Note: this ";
+
+	private static final String TABLE = "Its writers wait";
+
+	private static final String COMMIT = TABLE + ", and so do all others while the commit writes the changed pages";
 
 	private static final String TABLES = """
 			create table customer (id bigint primary key, name varchar(20), mail text unique);
@@ -57,10 +61,51 @@ class BlockingWorkTests {
 					do $$ begin update log set id = 1; end $$                                | goes through all rows of log
 					do $$ begin if exists (select 1 from log where id = 1) then null; end if; end $$ | goes through all rows of log
 					alter table log rename to journal; create index on journal (id)          | sorts all rows of journal
-					vacuum                                                                   | writes the whole database
 					""")
 	void namesWorkThatGrowsWithAnExistingTable(String sql, String work) throws IOException {
 		assertThat(notes(sql)).containsExactly(work);
+	}
+
+	@Test
+	void namesTheCommitsThatWriteAWholeTable() throws IOException {
+		assertThat(fullNotes("""
+				create index on purchase (state);
+				alter table purchase drop column state;
+				alter table log add made timestamptz default now();
+				update purchase set n = 2;
+				insert into log (id) select id from customer;
+				create table copy as select * from customer;
+				""")).hasSize(6).allMatch((note) -> note.endsWith(". " + COMMIT));
+	}
+
+	@Test
+	void workThatWritesLittleOnlyStopsTheWritersOfItsTable() throws IOException {
+		assertThat(fullNotes("""
+				alter table purchase alter n set not null;
+				update purchase set n = 2 where customer = 7;
+				alter table log add foreign key (id) references customer not valid;
+				drop table log;
+				""")).hasSize(4).allMatch((note) -> note.endsWith(". " + TABLE));
+	}
+
+	@Test
+	void namesWhatTakesTheWholeLock() throws IOException {
+		assertThat(fullNotes("""
+				select 1 for update;
+				select pg_advisory_xact_lock(7);
+				do $$ begin perform pg_advisory_xact_lock(7); end $$;
+				create virtual table words using fts5(entry);
+				insert into words values ('one');
+				insert into log values (1, 'before the trigger');
+				create trigger copy after insert on log begin insert into words values (new.entry); end;
+				insert into log values (2, 'two');
+				lock table log;
+				select * from customer where id = 1 for update;
+				vacuum;
+				"""))
+			.map((note) -> note.replace(", which takes the whole lock. All writers wait until the commit", "!"))
+			.containsExactly("locks without a table!", "asks for an advisory lock!", "asks for an advisory lock!",
+					"writes to a virtual table!", "writes to a virtual table!", "writes the whole database!");
 	}
 
 	@Test
@@ -130,7 +175,14 @@ class BlockingWorkTests {
 		assertThat(run.err()).contains("V2__change.sql:2: create index on log (id)\n" + NOTE + "sorts all rows of log");
 	}
 
+	/**
+	 * Return the work of each note, without who waits for it.
+	 */
 	private List<String> notes(String script) throws IOException {
+		return fullNotes(script).stream().map((note) -> note.substring(0, note.indexOf(". "))).toList();
+	}
+
+	private List<String> fullNotes(String script) throws IOException {
 		Files.writeString(this.directory.resolve("V1__tables.sql"), TABLES);
 		Files.writeString(this.directory.resolve("V2__change.sql"), script);
 		Tool run = Tool.run("check", this.directory.toString());
