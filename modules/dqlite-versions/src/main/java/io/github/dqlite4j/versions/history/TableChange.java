@@ -28,8 +28,12 @@ public final class TableChange implements AutoCloseable {
 	 */
 	public TableChange(Connection connection) throws SQLException {
 		this.database = new Database(connection);
-		this.transaction = connection.getAutoCommit() && this.database.begin();
-		if (!this.transaction) {
+		this.transaction = this.database.commitsEachStatement();
+		if (this.transaction) {
+			this.database.beginDefining();
+		}
+		else {
+			this.database.lockDefinitions();
 			this.database.run("SAVEPOINT vc_change");
 		}
 	}

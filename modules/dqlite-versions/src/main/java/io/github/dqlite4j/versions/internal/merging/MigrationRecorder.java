@@ -168,7 +168,7 @@ public final class MigrationRecorder implements MigrationObserver {
 		// VACUUM can't run in a transaction, and the statements of DO are seen one by one
 		boolean mayChangeTables = !accesses.isEmpty()
 				|| statement.words().stream().limit(1).anyMatch(DEFINING::contains);
-		return mayChangeTables ? this.database.atomically(checked) : recorded.run();
+		return mayChangeTables ? this.database.owningItsTables(checked) : recorded.run();
 	}
 
 	private String begin() throws SQLException {

@@ -352,6 +352,20 @@ public final class Database {
 			asBookkeeping("vc_staged", () -> update("DELETE FROM vc_staged WHERE 0"));
 			return work.run();
 		}
+		return committing(work);
+	}
+
+	/**
+	 * Run an action in a new transaction that {@linkplain #lockDefinitions only keeps the
+	 * tables that it uses}. The connection must {@linkplain #commitsEachStatement have
+	 * none}.
+	 */
+	public <T> T owningItsTables(Work<T> work) throws SQLException {
+		beginDefining();
+		return committing(work);
+	}
+
+	private <T> T committing(Work<T> work) throws SQLException {
 		boolean done = false;
 		try {
 			T result = work.run();
@@ -400,6 +414,36 @@ public final class Database {
 		}
 		run("BEGIN IMMEDIATE");
 		return true;
+	}
+
+	/**
+	 * Begin a transaction with the {@linkplain #lockDefinitions lock of the definitions}.
+	 */
+	public void beginDefining() throws SQLException {
+		run("BEGIN");
+		try {
+			lockDefinitions();
+		}
+		catch (SQLException ex) {
+			run("ROLLBACK");
+			throw ex;
+		}
+	}
+
+	/**
+	 * Let the transaction lock as DDL does. Until it ends, nobody else changes a
+	 * definition, commits a version, or writes a table that it has read or written.
+	 * Writers of other tables go on.
+	 */
+	public void lockDefinitions() throws SQLException {
+		this.connection.unwrap(HookableConnection.class).lockForMigration();
+	}
+
+	/**
+	 * Wait for all other writers, and keep them out until the transaction ends.
+	 */
+	void lockAll() throws SQLException {
+		runTranslated(List.of("SELECT 1 FOR UPDATE"));
 	}
 
 	/**

@@ -250,11 +250,13 @@ public final class Repository {
 	}
 
 	/**
-	 * Make a commit, in the current transaction if there is one.
+	 * Make a commit, in the current transaction if there is one. Otherwise it begins with
+	 * its {@link LargeChanges}.
 	 * @return the commit, or an empty {@code Optional} if there is nothing to commit
 	 */
 	public Optional<Commit> commit(Staging staging, Draft draft) throws SQLException {
-		return this.database.atomically(() -> {
+		LargeChanges large = LargeChanges.find(this.database);
+		Database.Work<Optional<Commit>> work = () -> {
 			// deleted rows must be committed before their history can be removed
 			this.database.strings(DataUsage.MAINTENANCE);
 			Commit made = this.log.find(draft.hash());
@@ -263,10 +265,13 @@ public final class Repository {
 			}
 			Set<String> redefined = this.schema.detectChanges();
 			new ReservedNames(this.database).warn();
-			Optional<Commit> added = commit(tables(staging), redefined, Set.of(), draft);
+			List<String> tables = large.moveAndLockAll(this.schema, this.log, staging);
+			tables.addAll(tables(staging));
+			Optional<Commit> added = commit(tables, redefined, Set.of(), draft);
 			unstage();
 			return added;
-		});
+		};
+		return large.isEmpty() ? this.database.atomically(work) : this.database.owningItsTables(work);
 	}
 
 	/**

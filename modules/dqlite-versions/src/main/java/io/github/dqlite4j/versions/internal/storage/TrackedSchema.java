@@ -55,7 +55,7 @@ public final class TrackedSchema {
 	/**
 	 * Detect changes of table definitions by clients without this module, and renew the
 	 * triggers and summaries of earlier formats. Each commit, merge and reset begins with
-	 * this, under the whole lock.
+	 * this, while nobody else can change a definition.
 	 * @return the names of the tables whose definition has changed since the last commit
 	 */
 	public Set<String> detectChanges() throws SQLException {
@@ -243,10 +243,13 @@ public final class TrackedSchema {
 	/**
 	 * Move stored rows to the history. Constraints can't fail here, so {@code OR FAIL} is
 	 * safe, with which the engine writes no temporary file.
+	 * @return their number
 	 */
-	private void move(String images, int history, long point) throws SQLException {
-		this.database.update("INSERT OR FAIL INTO vc_h_" + history + " SELECT ?, * FROM " + images + history, point);
+	int move(String images, int history, long point) throws SQLException {
+		int moved = this.database
+			.update("INSERT OR FAIL INTO vc_h_" + history + " SELECT ?, * FROM " + images + history, point);
 		this.database.run("DELETE FROM vc_d_" + history);
+		return moved;
 	}
 
 	private void recordDefinitions(long point, String tables) throws SQLException {
