@@ -89,6 +89,27 @@ public final class LongWorkCheck {
 		for (Kind kind : kinds()) {
 			OUT.printf("| %s | %s | %s |%n", kind.title(), measure(ours, kind), measure(theirs, kind));
 		}
+		printVersion(ours + "&versions=true");
+	}
+
+	/**
+	 * This comes last, because all tables have versions from then on, also that of the
+	 * short writers. PostgreSQL has nothing to compare.
+	 */
+	private void printVersion(String url) throws SQLException, InterruptedException {
+		try (Connection connection = Servers.connect(url)) {
+			Sql.execute(connection, "CALL dolt_commit('-Am', 'first')", "UPDATE big SET amount = amount + 1");
+		}
+		Kind kind = new Kind("a version of all rows", (connection) -> {
+			connection.setAutoCommit(true);
+			try {
+				Sql.execute(connection, "CALL dolt_commit('-am', 'all rows')");
+			}
+			finally {
+				connection.setAutoCommit(false);
+			}
+		});
+		OUT.printf("| %s | %s | | | |%n", kind.title(), measure(url, kind));
 	}
 
 	private List<Kind> kinds() {
