@@ -2,12 +2,13 @@ package io.github.dqlite4j.versions;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.InProcessNode;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,10 +99,13 @@ class LongWorkTests {
 	void secondCommitWaitsForTheFirstAndTakesWhatIsLeft() throws Exception {
 		run(this.worker, "UPDATE item SET stock = 1", "UPDATE person SET name = 'Amy' WHERE id = 1",
 				"CALL dolt_add('item')");
+		AtomicBoolean hasBegun = new AtomicBoolean();
+		this.other.unwrap(HookableConnection.class)
+			.watch((statement) -> hasBegun.compareAndSet(false, statement.sql().contains("BEGIN")));
 		Future<?>[] second = new Future<?>[1];
 		before("DELETE FROM vc_d_", () -> {
 			second[0] = inThread(this.other, "CALL dolt_commit('-am', 'second')");
-			Thread.sleep(Duration.ofMillis(300));
+			Awaiting.until("the second commit has found the large table", hasBegun::get);
 		});
 		run(this.worker, "CALL dolt_commit('-m', 'stock')");
 		second[0].get();
