@@ -190,6 +190,7 @@
 										<include>**/functions/TextFunctionPropertyTests.java</include>
 										<include>**/transaction/LeaderLostInTransactionTests.java</include>
 										<include>**/transaction/NestedLockTests.java</include>
+										<include>**/transaction/OwnedTableTests.java</include>
 										<include>**/transaction/*RowLock*Tests.java</include>
 										<include>**/transaction/RandomIsolationTests.java</include>
 										<include>**/transaction/TableLockTests.java</include>

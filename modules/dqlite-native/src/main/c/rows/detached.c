@@ -48,6 +48,7 @@ void detached_take(struct row_writer *writer)
 	}
 	writer->owns_all |= writer->wait.kind == WAITS_FOR_ALL;
 	writer->is_detached = writer->has_new_tables = true;
+	writer->is_blank = false;
 	writer->wait = (struct row_wait){ 0 };
 	writer->lacks_keys |= !add_all(&writer->written, &writer->wanted) || !add_all(&writer->guarded, &writer->written);
 	writer->wanted.count = 0;

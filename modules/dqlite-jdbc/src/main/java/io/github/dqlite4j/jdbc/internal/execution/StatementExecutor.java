@@ -354,7 +354,7 @@ public final class StatementExecutor {
 
 	private Response.@Nullable Result executeUnlessLost(SqlStatement statement, boolean defines, Parameters parameters,
 			Deadline deadline) throws SQLException {
-		int losses = this.transaction.losses();
+		Session earlier = this.transaction.lastLost();
 		try {
 			return Atomically.run(this, defines, deadline, () -> {
 				if (!defines) {
@@ -364,9 +364,15 @@ public final class StatementExecutor {
 			});
 		}
 		catch (SQLTransactionRollbackException ex) {
-			if (this.transaction.losses() == losses) {
+			Session lost = this.transaction.lastLost();
+			if (lost == null || lost == earlier) {
 				throw ex;
 			}
+			// a leader that has not noticed the loss still keeps its tables
+			this.retry.run(false, deadline, (next) -> {
+				next.fence(lost, this.sessions.timeouts().ofExchange(deadline));
+				return true;
+			});
 			prepareContext(statement, deadline);
 			return null;
 		}

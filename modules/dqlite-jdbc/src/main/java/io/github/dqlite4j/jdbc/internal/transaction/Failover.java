@@ -58,7 +58,7 @@ final class Failover {
 
 	private @Nullable String refusal;
 
-	private int refusals;
+	private @Nullable Session lastLost;
 
 	private FailoverReplay.KeyListener keyListener = (before, now) -> {
 	};
@@ -224,11 +224,11 @@ final class Failover {
 	private void refused(Refusal reason, @Nullable String clause) {
 		this.sessions.cluster().failovers().replayRefused(reason);
 		this.refusal = clause;
-		this.refusals++;
+		this.lastLost = this.session;
 	}
 
-	int refusals() {
-		return this.refusals;
+	@Nullable Session lastLost() {
+		return this.lastLost;
 	}
 
 	/**

@@ -148,11 +148,11 @@ public final class Transaction {
 	}
 
 	/**
-	 * Return how many transactions of the connection were lost by accident, and not
+	 * Return the session of the last transaction that was lost by accident, and not
 	 * replayed.
 	 */
-	public int losses() {
-		return this.failover.refusals();
+	public @Nullable Session lastLost() {
+		return this.failover.lastLost();
 	}
 
 	public Failures failures() {
