@@ -93,7 +93,7 @@ bool btree_pages_step_concerns(const struct schema_step *step, struct sqlite3_st
 /* Rolls the transaction back, as if its statement had failed with this code. */
 void btree_pages_fail(struct sqlite3 *db, int code);
 
-/* Whether a statement is an INSERT, UPDATE or DELETE without a result that has begun to write, and has not committed */
+/* Whether a statement is in the middle of a write without a result, which could run again on own pages */
 bool btree_pages_could_serve(struct sqlite3_stmt *stmt);
 
 #endif

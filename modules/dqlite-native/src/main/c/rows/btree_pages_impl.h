@@ -345,13 +345,13 @@ void btree_pages_fail(sqlite3 *db, int code)
 	sqlite3Error(db, code);
 }
 
-/* SQLite may still report progress after the commit. */
+/* SQLite may still report progress after the statement has ended. VACUUM and some pragmas don't fit a transaction. */
 bool btree_pages_could_serve(sqlite3_stmt *stmt)
 {
 	const Vdbe *program = (const Vdbe *)stmt;
 	sqlite3 *db = program->db;
-	return program->changeCntOn && program->nResColumn == 0 && program->eVdbeState == VDBE_RUN_STATE &&
-	       sqlite3BtreeTxnState(db->aDb[0].pBt) == SQLITE_TXN_WRITE && btree_pages_are_possible(db);
+	return program->eVdbeState == VDBE_RUN_STATE && !program->readOnly && program->nResColumn == 0 && (program->changeCntOn || !db->autoCommit) &&
+	       btree_pages_are_possible(db);
 }
 
 #include "btree_graft_impl.h"

@@ -71,7 +71,7 @@ struct row_watcher {
 	bool (*would_wait)(struct row_watcher *watcher, const struct row_change *change);
 	/* For a write that can't be reported, or repeated */
 	int (*writes_otherwise)(struct row_watcher *watcher);
-	/* Also for a statement that has violated a constraint, and perhaps twice */
+	/* Also for a statement that has violated a constraint or is interrupted, and perhaps twice. A refusal keeps the transaction open. */
 	int (*ends_writes)(struct row_watcher *watcher);
 	/* -1 is the start of the transaction, and a number behind its savepoints that of the statement. */
 	void (*rolls_back_to)(struct row_watcher *watcher, int savepoint);

@@ -212,7 +212,7 @@ static void rowsRewrite(sqlite3 *db, int begins)
 static int rowsEndWrites(sqlite3 *db, int rc)
 {
 	struct row_watcher *watcher = rowsRefuser(db);
-	const int refusal = watcher != NULL && (rc == SQLITE_OK || (rc & 0xff) == SQLITE_CONSTRAINT) ? watcher->ends_writes(watcher) : SQLITE_OK;
+	const int refusal = watcher != NULL && (rc == SQLITE_OK || rc == SQLITE_INTERRUPT || (rc & 0xff) == SQLITE_CONSTRAINT) ? watcher->ends_writes(watcher) : SQLITE_OK;
 	return refusal != SQLITE_OK ? refusal : rc;
 }
 

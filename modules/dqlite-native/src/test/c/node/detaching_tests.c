@@ -204,6 +204,37 @@ NODE_TEST(long_write_outside_a_transaction_is_undone_once_others_wait)
 	expect_rows(a, "SELECT count(*) FROM u", "0");
 }
 
+/* It writes its first row at once, and its second after some seconds. */
+#define SLOW_INSERT(table) "INSERT INTO " table " SELECT i, NULL FROM " NUMBERS("8000000") " WHERE i IN (1, 8000000)"
+
+NODE_TEST(slow_write_detaches_its_transaction_once_others_wait)
+{
+	create_u();
+	struct session *a = transaction("CREATE TEMP TABLE own (n, body)");
+	send_sql(a, SLOW_INSERT("own"));
+	await_state(a, "running");
+	run(session(ROW_LOCKS), APPEND(b, "2"));
+	assert(!has_answer(a));
+	succeeds(a);
+	expect_rows(a, "SELECT n FROM own", "1 8000000");
+	run(a, "COMMIT");
+}
+
+NODE_TEST(slow_write_keeps_the_lock_rather_than_wait_for_an_idle_writer_of_its_table)
+{
+	create_u();
+	struct session *a = transaction("INSERT INTO u VALUES (0, 0)");
+	struct session *idle = transaction("INSERT INTO u VALUES (-1, 0)");
+	set_wait(a, 3000);
+	send_sql(a, SLOW_INSERT("u"));
+	await_state(a, "running");
+	run(session(ROW_LOCKS), APPEND(b, "2"));
+	succeeds(a);
+	run(a, "COMMIT");
+	run(idle, "COMMIT");
+	expect_rows(a, "SELECT n FROM u ORDER BY n", "-1 0 1 8000000");
+}
+
 NODE_TEST(no_id_is_taken_beside_the_owner_of_its_table)
 {
 	struct session *a = owner_of_u();

@@ -9,6 +9,9 @@
 
 #define MOMENT_NS ((uint64_t)MOMENT_MILLISECONDS * 1000 * 1000)
 
+/* A quick write on a machine that has stalled makes fewer. */
+enum { FEWEST_REPORTS = 100 };
+
 bool detaching_defines(const struct leader *leader)
 {
 	return (leader->parking.mode & DETACHES) != 0 && parking_guards_tables(leader);
@@ -66,31 +69,50 @@ static bool shares_table_with_long_one(struct leader *holder)
 	pthread_mutex_lock(&locks->mutex);
 	for (const struct leader *parked = parking_first(holder->db); parked != NULL && !shares; parked = parking_next(parked)) {
 		const struct row_writer *rows = &parked->parking.rows;
-		const bool is_long = parked->parking.opened_ns + MOMENT_NS < holder->parking.opened_ns || row_writers_are_family(rows, &holder->parking.rows);
+		const bool is_long = parked->parking.opened_ns + MOMENT_NS < holder->parking.arrived_ns || row_writers_are_family(rows, &holder->parking.rows);
 		shares = is_long && detached_table_in_the_way(rows, &holder->parking.rows) != 0;
 	}
 	pthread_mutex_unlock(&locks->mutex);
 	return shares;
 }
 
+static bool may_break_off(const struct parking *parking)
+{
+	if (parking->was_alone) {
+		return (parking->mode & REPEATS_LONG) != 0;
+	}
+	return parking->rows.level == WATCH_CHANGES && parking->rows.may_detach && !parking->long_write.is_broken_off;
+}
+
 bool detaching_breaks_off(struct leader *holder, uint64_t nanoseconds)
 {
 	struct parking *parking = &holder->parking;
 	struct long_write *write = &parking->long_write;
-	if (parking->stage != STATEMENT_RUNS || !parking->was_alone || (parking->mode & REPEATS_LONG) == 0 || holder->db->lock.last_wanted_ns == 0) {
+	if (parking->stage != STATEMENT_RUNS || holder->db->lock.last_wanted_ns == 0 || !may_break_off(parking)) {
 		return false;
 	}
-	write->wanted_since_ns = write->wanted_since_ns != 0 ? write->wanted_since_ns : nanoseconds;
-	const bool breaks_off = nanoseconds - write->wanted_since_ns > MOMENT_NS && btree_pages_could_serve(holder->exec->stmt) && !shares_table_with_long_one(holder);
-	write->is_broken_off |= breaks_off;
-	return breaks_off;
+	write->wanted_since_ns = write->reports++ == 0 ? nanoseconds : write->wanted_since_ns;
+	if (write->reports < FEWEST_REPORTS || nanoseconds - write->wanted_since_ns < MOMENT_NS || !btree_pages_could_serve(holder->exec->stmt) ||
+	    shares_table_with_long_one(holder)) {
+		return false;
+	}
+	if (!parking->was_alone) {
+		detached_want_tables(&parking->rows, false);
+	}
+	return write->is_broken_off = true;
+}
+
+bool detaching_is_optional(const struct leader *leader)
+{
+	const struct row_writer *rows = &leader->parking.rows;
+	return leader->parking.long_write.is_broken_off && rows->wait.kind == WAITS_FOR_TABLES && !rows->is_detached && !rows->is_too_large;
 }
 
 void detaching_after_run(struct exec *exec)
 {
 	struct leader *leader = exec->leader;
 	struct parking *parking = &leader->parking;
-	if (parking->long_write.is_broken_off && exec->status != RAFT_OK) {
+	if (parking->was_alone && parking->long_write.is_broken_off && exec->status != RAFT_OK) {
 		id_writer_undo_statement(&leader->ids.writer);
 		parking->refusal = FAILURE_LONG_WRITE;
 		exec->status = RAFT_BUSY;

@@ -3,8 +3,10 @@
 
 /*
  * Says when a transaction is detached (rows/detached.h), and which of its statements need the write lock. It is detached if its changes
- * outgrow their log, or if its client asks for that, as for a definition. A statement outside a transaction that keeps others waiting is
- * refused, so that its client repeats it in such a one.
+ * outgrow their log, or if its client asks for that, as for a definition.
+ *
+ * A write that keeps others waiting is broken off. Its transaction is then detached too, unless that would have to wait long. Without a
+ * transaction it fails, and its client repeats it in one.
  *
  * Only the thread of Raft calls these functions, unless one says otherwise.
  */
@@ -15,9 +17,10 @@
 struct exec;
 struct leader;
 
-/* Of a statement outside a transaction */
+/* Of a statement */
 struct long_write {
-	uint64_t wanted_since_ns; /* of its run, or 0 */
+	uint64_t wanted_since_ns; /* of its run */
+	unsigned reports;         /* of its progress since then */
 	bool is_broken_off;
 };
 
@@ -35,6 +38,9 @@ int detaching_before_run(struct leader *leader);
 
 /* The thread of a statement asks this after it has run for so long. */
 bool detaching_breaks_off(struct leader *holder, uint64_t nanoseconds);
+
+/* Whether it only waits for tables to spare others, and could do without them */
+bool detaching_is_optional(const struct leader *leader);
 
 /* After any statement has run for the last time */
 void detaching_after_run(struct exec *exec);

@@ -203,7 +203,7 @@ static enum { OWNS_TABLES, KEEPS_ITS_PLACE, FAILS_FIRST, CAN_PASS } readiness_to
 {
 	const struct row_writer *rows = &waiter->parking.rows;
 	if (rows->wait.kind == WAITS_FOR_TABLES || rows->is_detached) {
-		return OWNS_TABLES;
+		return detaching_is_optional(waiter) ? CAN_PASS : OWNS_TABLES;
 	}
 	return rows->wait.kind == WAITS_FOR_USERS && (waiter->parking.mode & INSISTS) == 0 ? CAN_PASS : rows->guarded.count > 0 ? FAILS_FIRST : KEEPS_ITS_PLACE;
 }
@@ -259,11 +259,13 @@ static bool has_waiting_owner(const struct db *db, bool only_visited)
 	return false;
 }
 
-/* Returns the failure with which a waiter gives way in a cycle, or 0. A wait for the users of a table ends without one. */
+/* Returns the failure with which a waiter gives way in a cycle, or 0. A wait for the users of a table ends without one, and an optional one also by itself. */
 static int break_cycle(struct leader *leader)
 {
 	struct row_writer *rows = &leader->parking.rows;
-	if (readiness_to_yield(leader) == CAN_PASS && is_in_cycle(leader)) {
+	const uint64_t blocked_ns = leader->exec->place.blocked_ns;
+	const bool gives_up = detaching_is_optional(leader) && blocked_ns != 0 && milliseconds_since(blocked_ns) > GUARD_TURN_MILLISECONDS;
+	if (gives_up || (readiness_to_yield(leader) == CAN_PASS && is_in_cycle(leader))) {
 		rows->wait = (struct row_wait){ 0 };
 		rows->passes_users = true;
 	}

@@ -97,7 +97,8 @@ bool lock_reports_answer(struct gateway *g, struct handle *req, int status)
 		describe_wait(text, g->leader, cause);
 	}
 	const size_t length = strlen(text);
-	snprintf(text + length, sizeof text - length, "%s", remedy_for_size(cause));
+	snprintf(text + length, sizeof text - length, "%s",
+		 refusal == FAILURE_LOST_WRITER ? ". That is a deadlock with an import or a migration, which goes on" : remedy_for_size(cause));
 	failure(req, refusal != 0 ? refusal : busy, text);
 	return true;
 }

@@ -256,7 +256,7 @@ static void begin_with_lock(struct leader *leader)
 	parking->is_exclusive = lock_queue_wants_all(leader);
 	/* A query may have sent rows by then. */
 	parking->rows.may_detach = !parking->is_exclusive && !sqlite3_stmt_readonly(leader->exec->stmt);
-	parking->long_write = (struct long_write){ 0 };
+	parking->long_write = (struct long_write){ .is_broken_off = parking->long_write.is_broken_off && !parking->was_alone };
 	parking->loss = row_writer_begin_statement(&parking->rows) != SQLITE_OK ? SQLITE_NOMEM : SQLITE_OK;
 }
 

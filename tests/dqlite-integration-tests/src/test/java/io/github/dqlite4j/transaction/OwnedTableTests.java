@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
@@ -28,6 +29,10 @@ class OwnedTableTests {
 
 	private static final String IMPORT = "insert into entry (account, note) "
 			+ "select 1, repeat('x', 1000000) from generate_series(1, 70)";
+
+	private static final String SLOW_INSERT = """
+			insert into entry (account) with recursive n (i) as
+			(select 1 union all select i + 1 from n where i < 9000000) select 1 from n where i % 3000000 = 1""";
 
 	private static final String ENTER = "insert into entry (account, note) values (2, 'short')";
 
@@ -157,14 +162,27 @@ class OwnedTableTests {
 	void longWriteInAutoCommitModeLetsOthersPassAndRunsOnce() throws Exception {
 		SteppedClient slow = client();
 		slow.connection.setAutoCommit(true);
-		slow.starts("""
-				insert into entry (account) with recursive n (i) as
-				(select 1 union all select i + 1 from n where i < 30000000) select 1 from n where i % 10000000 = 1""");
-		Awaiting.until("the write runs", () -> slow.listed().stream().anyMatch((open) -> open.holdsWriteLock()));
+		slow.starts(SLOW_INSERT);
+		Awaiting.until("the write runs", () -> slow.listed().stream().anyMatch(OpenConnection::holdsWriteLock));
 		client().runs(COUNT, "commit");
 		assertThat(client().answerTo("select count(*) from entry")).isEqualTo("[0]");
 		assertThat(slow.answer()).isEqualTo("3");
 		assertThat(slow.answerTo("select id from entry order by id")).isEqualTo("[1, 2, 3]");
+	}
+
+	@Test
+	void longWriteInAutoCommitModePassesAnIdleWriterOfItsTable() throws Exception {
+		SteppedClient slow = connect("busyTimeout=2s");
+		SteppedClient other = client();
+		slow.connection.setAutoCommit(true);
+		slow.runs(ENTER);
+		SteppedClient idle = client().runs(ENTER);
+		slow.starts(SLOW_INSERT);
+		Awaiting.until("the write runs", () -> slow.listed().stream().anyMatch(OpenConnection::holdsWriteLock));
+		other.runs(COUNT, "commit");
+		assertThat(slow.answer()).isEqualTo("3");
+		idle.runs("commit");
+		assertThat(slow.answerTo("select count(*) from entry")).isEqualTo("[5]");
 	}
 
 	private SteppedClient client() throws SQLException {

@@ -45,7 +45,7 @@ class WaitingWriterTests {
 				SteppedClient serializable = new SteppedClient(node, "transactionMode=immediate");
 				SteppedClient busy = new SteppedClient(node, "busyTimeout=6s");
 				SteppedClient locking = new SteppedClient(node, "")) {
-			holder.runs("create table other (n int)");
+			holder.runs("select 1 for update", "create table other (n int)");
 			patient.waitsIn(() -> insertAndCommit(patient.connection));
 			serializable.waitsIn(() -> insertAndCommit(serializable.connection));
 			locking.runs("set lock_timeout = '5s'").waitsIn(INSERT);

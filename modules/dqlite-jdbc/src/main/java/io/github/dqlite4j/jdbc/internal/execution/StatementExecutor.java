@@ -330,13 +330,13 @@ public final class StatementExecutor {
 
 	/**
 	 * A definition or a long write gets a transaction, in which it stops only the writers
-	 * of its tables. That is not replayed on the next leader, so the statement then runs
-	 * alone again.
+	 * of its tables. The statement runs alone again if that is lost with the leader, or if
+	 * a long write has met an idle writer of its table, whose rows it may not need.
 	 */
 	private Response.Result executeAlone(SqlStatement statement, String sql, Parameters parameters, Deadline deadline)
 			throws SQLException {
 		boolean defines = this.transaction.rowLocks().gainsByTransaction(statement);
-		Response.Result result = defines ? executeUnlessLost(statement, true, parameters, deadline) : null;
+		Response.Result result = defines ? tryInTransaction(statement, true, parameters, deadline) : null;
 		while (result == null) {
 			try {
 				result = this.autoCommitWrites.run(statement, sql, parameters, deadline);
@@ -346,13 +346,13 @@ public final class StatementExecutor {
 				if (ex.getErrorCode() != FailureKind.LONG_WRITE_CODE) {
 					throw ex;
 				}
-				result = executeUnlessLost(statement, false, parameters, deadline);
+				result = tryInTransaction(statement, false, parameters, deadline);
 			}
 		}
 		return result;
 	}
 
-	private Response.@Nullable Result executeUnlessLost(SqlStatement statement, boolean defines, Parameters parameters,
+	private Response.@Nullable Result tryInTransaction(SqlStatement statement, boolean defines, Parameters parameters,
 			Deadline deadline) throws SQLException {
 		Session earlier = this.transaction.lastLost();
 		try {
@@ -363,16 +363,18 @@ public final class StatementExecutor {
 				return execute(statement, parameters, deadline);
 			});
 		}
-		catch (SQLTransactionRollbackException ex) {
+		catch (SQLException ex) {
 			Session lost = this.transaction.lastLost();
-			if (lost == null || lost == earlier) {
+			if (ex instanceof SQLTransactionRollbackException && lost != null && lost != earlier) {
+				// a leader that has not noticed the loss still keeps its tables
+				this.retry.run(false, deadline, (next) -> {
+					next.fence(lost, this.sessions.timeouts().ofExchange(deadline));
+					return true;
+				});
+			}
+			else if (defines || ex.getErrorCode() != FailureKind.ROW_TIMEOUT_CODE) {
 				throw ex;
 			}
-			// a leader that has not noticed the loss still keeps its tables
-			this.retry.run(false, deadline, (next) -> {
-				next.fence(lost, this.sessions.timeouts().ofExchange(deadline));
-				return true;
-			});
 			prepareContext(statement, deadline);
 			return null;
 		}
