@@ -330,8 +330,8 @@ public final class StatementExecutor {
 
 	/**
 	 * A definition or a long write gets a transaction, in which it stops only the writers
-	 * of its tables. The statement runs alone again if that is lost with the leader, or if
-	 * a long write has met an idle writer of its table, whose rows it may not need.
+	 * of its tables. The statement runs alone again if that is lost with the leader, or
+	 * if a long write has met an idle writer of its table, whose rows it may not need.
 	 */
 	private Response.Result executeAlone(SqlStatement statement, String sql, Parameters parameters, Deadline deadline)
 			throws SQLException {
