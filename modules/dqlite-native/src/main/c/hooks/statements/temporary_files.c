@@ -78,6 +78,7 @@ static void empty(struct temporary_file *file)
 {
 	for (size_t i = 0; i < file->block_count; i++) {
 		free(file->blocks[i]);
+		freed_pages_return((unsigned)(i + 1) * (BLOCK / SLOT_SIZE));
 	}
 	free(file->blocks);
 	freed_pages_add(in_memory(file));

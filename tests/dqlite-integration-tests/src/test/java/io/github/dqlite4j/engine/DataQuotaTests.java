@@ -187,6 +187,7 @@ class DataQuotaTests {
 			Orders.create(first);
 			Orders.create(second);
 			first.setAutoCommit(false);
+			Sql.execute(first, "SELECT 1 FOR UPDATE");
 			Orders.add(first, 30);
 			assertThat(Orders.fill(second)).isLessThan(30 * Orders.BATCH);
 			first.rollback();
@@ -196,6 +197,21 @@ class DataQuotaTests {
 			Sql.execute(second, "DELETE FROM orders", "VACUUM");
 			administration(node).copy(APP, copy);
 			assertThat(usage(node).size()).isBetween(QUOTA / 2, QUOTA);
+		}
+	}
+
+	@Test
+	void ownerOfTablesIsCountedAtItsCommit() throws Exception {
+		NodeProcess node = small();
+		try (Connection first = connect(node, "app"); Connection second = connect(node, "other")) {
+			Orders.create(first);
+			Orders.create(second);
+			first.setAutoCommit(false);
+			Orders.add(first, 30);
+			Orders.fill(second);
+			assertRefused(FULL, first::commit);
+			assertThat(Sql.number(first, "SELECT count(*) FROM orders")).isZero();
+			assertThat(usage(node).size()).isLessThanOrEqualTo(QUOTA);
 		}
 	}
 
