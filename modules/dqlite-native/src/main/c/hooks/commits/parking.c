@@ -393,6 +393,11 @@ bool parking_repeats(struct exec *exec)
 		return false;
 	}
 	if (!moves && (parking->rows.wait.kind == WAITS_FOR_NOTHING || (has_ended && !parking->was_alone))) {
+		/* If its journal has failed to undo a refused statement, SQLite still reports the refusal. */
+		if (parking->rows.wait.kind != WAITS_FOR_NOTHING && g->client.run.file_error != 0) {
+			sqlite3_reset(exec->stmt);
+			btree_pages_fail(leader->conn, FAILURE_STATEMENT_MEMORY);
+		}
 		detaching_after_run(exec);
 		return false;
 	}

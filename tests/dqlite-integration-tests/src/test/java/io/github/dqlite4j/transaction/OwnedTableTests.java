@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
@@ -176,7 +177,9 @@ class OwnedTableTests {
 		SteppedClient other = client();
 		slow.connection.setAutoCommit(true);
 		slow.runs(ENTER);
-		SteppedClient idle = client().runs(ENTER);
+		SteppedClient idle = client();
+		idle.connection.setClientInfo(DqliteConnection.MAY_IDLE, "true");
+		idle.runs(ENTER);
 		slow.starts(SLOW_INSERT);
 		Awaiting.until("the write runs", () -> slow.listed().stream().anyMatch(OpenConnection::holdsWriteLock));
 		other.runs(COUNT, "commit");
