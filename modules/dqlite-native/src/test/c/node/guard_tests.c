@@ -177,7 +177,7 @@ NODE_TEST(refused_first_write_keeps_the_guards_of_its_snapshot)
 	run(a, "BEGIN");
 	query(a, "SELECT n FROM u");
 	send_sql(a, APPEND(a, "2"));
-	await_lock(a, "rows");
+	await_lock(a, "write");
 	send_blocked(c, ADD_TO_U, a);
 	run(b, "COMMIT");
 	succeeds(a);

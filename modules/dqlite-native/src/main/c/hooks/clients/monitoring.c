@@ -64,7 +64,7 @@ static void add_connection(struct table *table, const struct gateway *g)
 	const bool is_aside = reservation_is_held(g->leader);
 	const struct parking *parking = &g->leader->parking;
 	const bool writes = db->active_leader == g->leader || is_aside || parking->is_open;
-	const bool has_rows = parking_is_logged(g->leader) && !parking->is_exclusive;
+	const bool has_rows = parking_is_logged(g->leader) && !parking->is_exclusive && (parking->rows.is_detached || !parking_guards_tables(g->leader));
 	const uint64_t writes_since_ns = parking->is_open ? parking->opened_ns : is_aside ? g->leader->reservation.since_ns : db->lock.held_since_ns;
 	const uint64_t read_lock_ms = file.has_read_lock ? now - client->locked_at : 0;
 	char statement[CLIENT_STATEMENT_SIZE];
