@@ -199,6 +199,7 @@ NODE_TEST(long_write_outside_a_transaction_is_undone_once_others_wait)
 	struct session *a = session(ROW_LOCKS | REPEATS_LONG);
 	send_sql(a, ENDLESS_INSERT);
 	await_state(a, "running");
+	await_lock(a, "write");
 	run(session(ROW_LOCKS), APPEND(b, "2"));
 	fails(a, FAILURE_LONG_WRITE);
 	expect_rows(a, "SELECT count(*) FROM u", "0");
